@@ -24,10 +24,7 @@ export function hasAdministrator({ puppets, initial }: RunRoles): boolean {
   return puppets.includes(ADMINISTRATOR) && !initial?.includes(ADMINISTRATOR);
 }
 
-/**
- * Sets whether a run uses the export `extended`. It omits the field if the default is right, so that earlier releases
- * of the kit can read the run's trace.
- */
+/** Sets whether a run uses the export `extended`. It omits the field if the default is right. */
 export function withExport(run: RunInfo, extended: boolean | undefined): RunInfo {
   return extended === undefined || extended === isExtended(run) ? run : { ...run, extended };
 }

@@ -225,7 +225,7 @@ describe('a trace file', () => {
 
   it('has a header and an end', () => {
     expect(lines[0]).toBe(
-      '{"kind":"header","version":2,"scenario":"2A.1","seed":7,"attempt":1,"servers":["n1","n2","n3"],"puppets":["n3"],"initial":["n1","n2","n3"]}',
+      '{"kind":"header","version":3,"scenario":"2A.1","seed":7,"attempt":1,"servers":["n1","n2","n3"],"puppets":["n3"],"initial":["n1","n2","n3"]}',
     );
     const end = { kind: 'end', events: 13, hash: expect.stringMatching(/^[0-9a-f]{64}$/) };
     expect(JSON.parse(lines.at(-1) ?? '')).toEqual({ ...end, ...ended });

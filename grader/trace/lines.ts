@@ -56,9 +56,7 @@ export type TraceLine = Header | EventLine | EndLine;
 
 /** The first line of a trace. */
 export function headerOf(run: RunInfo): Header {
-  // Version 3 adds the fields `extended` and `slowDisks`. A run without them is written as version 2.
-  const fitsVersion2 = run.extended === undefined && !run.slowDisks;
-  return { kind: 'header', version: fitsVersion2 ? 2 : 3, ...runOf(run) };
+  return { kind: 'header', version: 3, ...runOf(run) };
 }
 
 /** Leaves out all other fields. */

@@ -104,7 +104,7 @@ describe('hidden tests', () => {
   });
 });
 
-describe('the seed in the note on older conversions', () => {
+describe('the seed in the note of a stored grade', () => {
   const NOTED = 700_000_004;
   const note = { seed: NOTED, text: 'a nil map', isUnsafe: false };
   const noted = (results: Results, more: Partial<ScenarioGrade> = {}): Results => ({
@@ -116,12 +116,10 @@ describe('the seed in the note on older conversions', () => {
   });
 
   it('is hidden before the due date', () => {
-    const early = hidden(unloaded());
-    const failure = { ...(early.labs[0]?.scenarios[0]?.failure ?? expect.fail()), note };
     for (const one of [
       noted(record),
       noted(sample(), { isPrivate: true }),
-      noted(early, { failure }),
+      noted(hidden(unloaded())),
     ])
       expect(JSON.stringify(redactFor('student', one))).not.toContain(`${NOTED}`);
   });

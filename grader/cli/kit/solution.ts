@@ -76,12 +76,7 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
 
   const { findCourse, languageOf } = await import('../common/course.ts');
   const course = await findCourse(options.course);
-  // If a course has several languages, the instructor must choose one. Lab 3 is an exception, because releases before
-  // 0.7.0 wrote its solution in TypeScript without asking.
-  const defaultsToTypeScript =
-    !RAFT_TRACK.includes(lab) && course !== null && course.languages.length > 1;
-  const defaultLanguage = () => (defaultsToTypeScript ? 'typescript' : languageOf(course));
-  const language = options.language ?? defaultLanguage();
+  const language = options.language ?? languageOf(course);
   if (lab === '2H' && language === 'go') {
     throw new UsageError('Lab 2H does not work in Go. Add --language typescript.');
   }

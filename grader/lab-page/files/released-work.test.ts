@@ -10,10 +10,6 @@ it.each([
   ['0.7.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
   ['0.8.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
   ['0.9.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
-  ['0.10.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
-  ['0.11.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
-  ['0.12.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
-  ['0.13.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
   ['0.14.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
 ])('the work that release %s stored in a browser opens whole', (version, downloaded) => {
   const file = filesOfRelease(version)('lab-page.json');

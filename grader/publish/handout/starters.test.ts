@@ -23,18 +23,10 @@ it('lab 2H adds its two files to an older skeleton, and replaces no work', async
   expect([...older, stubs].every(isOwn)).toBe(true);
 });
 
-it('a folder of 0.7.0 has all starters, so no lab changes it', async () => {
+it('no lab changes a folder that has all starters', async () => {
   const project = mkdtempSync(join(tmpdir(), 'raft-starters-'));
   const skeleton = await kitSkeleton();
   const own = [...skeleton.keys()].map((path) => [path, 'mine'] as const);
   await writeFiles(project, new Map([...own, ...startersFile(skeleton)]));
   expect(await addStarters(project, optionalLabs)).toEqual([]);
-});
-
-it('a folder in Go of 0.7.0 gets the tests of a lab with its starters', async () => {
-  const project = mkdtempSync(join(tmpdir(), 'raft-starters-'));
-  const paths = ['labs/2S/lab.test.ts', 'skeleton/Specify.tla', 'labs/3A/lab.test.ts'];
-  await writeFiles(project, startersFile(new Map(paths.map((path) => [path, '']))));
-  const labs = optionalLabs.filter(({ id }) => id === '2S');
-  expect(await addStarters(project, labs)).toEqual(paths.slice(0, 2));
 });

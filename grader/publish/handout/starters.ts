@@ -18,7 +18,6 @@ import { GO_JOINT_FILE, GO_STEADY_FILE, goLayersOf } from '../../grade/go/layers
 import { type FileMap, writeFiles } from '../../output/folder.ts';
 import { hasFeature, isServiceLab, type Lab, otherFilesOf, SERVICE_FILE } from '../../run/lab.ts';
 import { formAmong } from '../../run/languages.ts';
-import { isOldStarter } from './compat.ts';
 import { jsonText } from './files.ts';
 
 const STARTERS_FILE = 'grader/engine/starters.json.gz';
@@ -102,8 +101,7 @@ export async function addStarters(
   const isWanted = (path: string): boolean =>
     missingGroups.includes(starterOf(path) ?? '') ||
     (TYPESCRIPT_CONTRACT.test(path) && needsTypeScriptContract) ||
-    (path === 'skeleton/assert.ts' && missingGroups.includes(SERVICE_FILE)) ||
-    isOldStarter(path, labs);
+    (path === 'skeleton/assert.ts' && missingGroups.includes(SERVICE_FILE));
   const mustWrite = (path: string, text: unknown): boolean => {
     if (GO_CONTRACT.test(path)) return needsGoContract && isOutdated(path, text);
     return isWanted(path) && lacks(path);

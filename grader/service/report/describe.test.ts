@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { withStartOfStalledCall } from '../trace/upgrade.ts';
 import { causeLines, describeServiceRun } from './describe.ts';
 import { appendedTwice, neverAnswered, staleRead } from './failures.test-helper.ts';
 
@@ -91,7 +92,13 @@ it('names the step that left a client without a timer, but only if that call is 
   const text = 's1 never takes a snapshot';
   expect(endingWith({ text })).toContain(asleep);
   expect(endingWith({ since: 0 })).not.toContain(asleep);
-  // An old trace has only the sentence.
-  expect(endingWith({ since: null })).toContain(asleep);
-  expect(endingWith({ since: null, text })).not.toContain(asleep);
+});
+
+it('an old trace, which names the stalled call only in its sentence, gets the start of that call', () => {
+  const run = neverAnswered(false);
+  const sinceIn = (text: string) =>
+    withStartOfStalledCall({ ...run, ended: { ...run.ended, text, since: null } }).ended?.since;
+  expect(run.ended.since).toBeGreaterThan(0);
+  expect(sinceIn(run.ended.text)).toBe(run.ended.since);
+  expect(sinceIn('s1 never takes a snapshot')).toBeNull();
 });

@@ -55,6 +55,7 @@ describe('the field as070 of version 6', () => {
   it('keeps its hidden seed from students', () => {
     expect(shownTo('staff')).toContain('700000042');
     expect(shownTo('student')).not.toContain('700000042');
+    expect(shownTo('after')).not.toMatch(/as070/);
   });
 });
 

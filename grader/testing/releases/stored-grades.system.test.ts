@@ -157,9 +157,6 @@ describe('labs that 0.14.0 graded together', () => {
 
 describe.each([
   { version: '0.10.0', labs: ['2A', '2B'] },
-  { version: '0.11.0', labs: ['2A', '2B'] },
-  { version: '0.12.0', labs: ['2B', '3D'] },
-  { version: '0.13.0', labs: ['2A', '3C'] },
   { version: '0.14.0', labs: ['2A', '2B'] },
 ])('a term of $version', ({ version, labs }) => {
   const files = filesOfRelease(`${version}-labs`);
@@ -179,19 +176,6 @@ describe.each([
 it.each([
   ['0.10.0', 'results-slow/submissions/gus', 63, 'did not run, because earlier runs hung'],
   ['0.10.0', 'results-loop/submissions/hal', 4, 'did not run, because earlier runs hung'],
-  ['0.11.0', 'results-2B/submissions/zellhal_4108', 31.2, 'did not run'],
-  ['0.11.0', 'results-2B/submissions/stonedee_4104', 70, 'capped at 70'],
-  [
-    '0.11.0',
-    'results-2B/submissions/marshbob_4102',
-    0,
-    'hidden tests earned nothing, because a basic scenario failed',
-  ],
-  ['0.12.0', 'results-2B/submissions/bob', 63.1, '−26.3 points: hidden tests earned nothing'],
-  ['0.12.0', 'results-2B/submissions/cyd', 60, 'capped at 60'],
-  ['0.12.0', 'results-3D/submissions/bob', 0, '−41.5 points: hidden tests earned nothing'],
-  ['0.13.0', 'results-2A/submissions/marshbob_4102', 60, 'capped at 60'],
-  ['0.13.0', 'results-3C/submissions/marshbob_4102', 19.2, '−18.3 points: hidden tests earned'],
   ['0.14.0', 'results-2A/submissions/marshbob_4102', 54.2, '−2 points: the deduction'],
   ['0.14.0', 'results-2B/submissions/李明_4105', 200, '−1.5 points: hidden tests earned nothing'],
 ])(

@@ -148,9 +148,8 @@ describe('kit solution', () => {
     expect((await solution('2b', 'go', '--language', 'typescript')).rafts).toEqual(['raft.ts']);
   });
 
-  it('asks for the language of a Raft if each student chooses', async () => {
-    const { code, text } = await solution('2A', '[typescript, go]');
+  it.each(['2A', '3A'])('asks for the language of lab %s if each student chooses', async (lab) => {
+    const { code, text } = await solution(lab, '[typescript, go]');
     expect([code, text]).toEqual([2, expect.stringContaining('--language go')]);
-    expect((await solution('3A', '[typescript, go]')).code).toBe(0);
   });
 });

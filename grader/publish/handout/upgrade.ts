@@ -4,21 +4,10 @@
  * Such a folder has files that have since moved or changed, and lacks newer ones. An update replaces or removes the kit's
  * own files. It keeps a file that a student has edited, and says what to change in it.
  */
-import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Lab } from '../../run/lab.ts';
 import { listFolder } from '../../sandbox/files/list-folder.ts';
 import { GO_LAB_TESTS, textOf } from './go-tests.ts';
-
-/** The beginnings of the SHA-256 of `vitest.config.ts`, as 0.4.0, 0.5.0, 0.6.0, 0.10.0 and 0.12.0 first wrote it. */
-const RELEASED = ['94189bc2c70b', '31b05f4af879', '300575ee42e2', '6615bf85947e', 'ba9fbedeb283'];
-
-/** True if a release wrote exactly this `vitest.config.ts`. */
-export function isReleasedConfig(text: string): boolean {
-  const hash = createHash('sha256').update(text).digest('hex');
-  return RELEASED.some((start) => hash.startsWith(start));
-}
 
 /** An older folder has these pages directly in `docs/`. */
 const MOVED_PAGES = ['glossary', 'real-cluster', 'service-trace-format', 'trace-format'];
@@ -61,9 +50,4 @@ export function lackingGoTests(out: string): readonly string[] {
   const main = textOf(join(out, 'skeleton/kv/kv.go'));
   const example = main.includes('(startService, startClient)') ? [GO_SERVICE_EXAMPLE] : [];
   return [...GO_LAB_TESTS, ...example].filter((path) => has(dirname(path)) && !has(path));
-}
-
-/** True for the test of one of these labs. A folder in Go from 0.7.0 has these tests among its starters. */
-export function isOldStarter(path: string, labs: readonly Lab[]): boolean {
-  return labs.some(({ id }) => path === `labs/${id}/lab.test.ts`);
 }
