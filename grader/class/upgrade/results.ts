@@ -2,7 +2,7 @@
 import type { Grade, LabGrade, ScenarioGrade } from '../../run/points.ts';
 import { isKilled, isNotPlayed, type RunVerdict } from '../../run/verdict.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
-import { type Grading, recoverBase } from './scoring.ts';
+import { type GradeOrigin, recoverBase } from './scoring.ts';
 import { withFactsOfSentences } from './sentences.ts';
 import type { OldLab, OldResults, OldRun, OldScenario } from './stored-results.ts';
 
@@ -10,14 +10,14 @@ export { type OldResults, oldResultsSchema } from './stored-results.ts';
 
 /** @param kit - The version of the kit in the manifest of the results' folder, if they lie in one. */
 export function upgradeResults(stored: OldResults, kit: string | undefined): Grade {
-  const grading = { format: stored.version, kit, isBeforeCourses: !stored.node };
+  const origin = { format: stored.version, kit, isBeforeCourses: !stored.node };
   const chain: UpgradeChain<OldResults> = [
     (results) => ({ ...results, node: null }), // Version 2 names the version of Node.js.
     unchanged, // Version 3 adds `caps` to a rule.
     withFactsOfSentences, // Version 4 has fields for facts that were only in sentences.
     unchanged, // Version 5 adds `base`. It stays optional until version 7.
     unchanged, // Version 6 adds the deduction for harmless rules.
-    (results) => ({ ...results, labs: results.labs.map((lab) => completeLab(lab, grading)) }),
+    (results) => ({ ...results, labs: results.labs.map((lab) => completeLab(lab, origin)) }),
   ];
   return upgrade(stored, chain) as Grade;
 }
@@ -26,13 +26,13 @@ export function upgradeResults(stored: OldResults, kit: string | undefined): Gra
  * Version 7 has no field that only some releases wrote, and each lab has a `base` with its rules of scoring. This step
  * looks at a lab's fields and not at the file's version, because rescoring has copied old labs into later files.
  */
-function completeLab(stored: OldLab, grading: Grading): LabGrade {
+function completeLab(stored: OldLab, origin: GradeOrigin): LabGrade {
   const { forfeit, basePoints: _, cap = null, scenarios, ...lab } = stored;
   return {
     ...lab,
     // A forfeit is a cap at the points that remained.
     cap: forfeit ? { points: lab.earned, scenario: forfeit.scenario, excludesSafety: true } : cap,
-    base: recoverBase(stored, grading),
+    base: recoverBase(stored, origin),
     scenarios: scenarios.map(completeScenario),
   };
 }

@@ -17,7 +17,7 @@ import { releasedPoints } from './released-labs.ts';
 import type { OldLab, OldScenario } from './stored-results.ts';
 
 /** The facts that tell which release graded a lab. */
-export interface Grading {
+export interface GradeOrigin {
   /** The version of the results file. */
   readonly format: number;
   /** The version of the kit in the folder's manifest. Single grades can be older, because a regrade keeps some. */
@@ -45,40 +45,40 @@ const PROPERTIES: readonly string[] =
 /** The names of the safety scenarios without a script, and so without rules of their own. */
 const WITHOUT_SCRIPT = ['allowed-steps', 'search'];
 
-export function recoverBase(lab: OldLab, grading: Grading): LabBase {
-  const base = { harmlessCost: HARMLESS_COST, ...(lab.base ?? lookUpBase(lab, grading)) };
-  const cappedBy = findCappingScenarios(lab, grading);
+export function recoverBase(lab: OldLab, origin: GradeOrigin): LabBase {
+  const base = { harmlessCost: HARMLESS_COST, ...(lab.base ?? lookUpBase(lab, origin)) };
+  const cappedBy = findCappingScenarios(lab, origin);
   return {
     ...base,
     ...(lab.forfeit !== undefined && { excludesSafety: true }),
-    ...(grading.isBeforeCourses && { isAllPublic: true }),
+    ...(origin.isBeforeCourses && { isAllPublic: true }),
     ...(cappedBy && { cappedBy }),
     ...(paysWholeDeduction(lab, base) && { paysWholeDeduction: true }),
   };
 }
 
 /** Returns the base of a lab that stored none. A lab that fits no known release has its own points as its base. */
-function lookUpBase(lab: OldLab, grading: Grading): NonNullable<OldLab['base']> {
+function lookUpBase(lab: OldLab, origin: GradeOrigin): NonNullable<OldLab['base']> {
   const { id, weight = 1, scenarios } = lab;
   const publicOnes = scenarios.filter(({ isPrivate }) => !isPrivate);
   const ownPoints = Object.fromEntries(publicOnes.map((one) => [one.id, one.points / weight]));
-  const [points = lab.basePoints ?? ownPoints, ...otherPoints] = possiblePoints(lab, grading);
+  const [points = lab.basePoints ?? ownPoints, ...otherPoints] = possiblePoints(lab, origin);
   const basis = LABS_WITHOUT_BASIS.includes(id) ? [] : [`${id}.1`];
   return { points, ...(otherPoints.length > 0 && { otherPoints }), safetyCap: SAFETY_CAP, basis };
 }
 
 /** Returns the points that the lab's scenarios can have had, the most likely first. */
-function possiblePoints(lab: OldLab, grading: Grading): readonly LabBase['points'][] {
-  if (grading.isBeforeCourses) return [];
-  const ofFormat = releasedPoints(lab, grading.format);
+function possiblePoints(lab: OldLab, origin: GradeOrigin): readonly LabBase['points'][] {
+  if (origin.isBeforeCourses) return [];
+  const ofFormat = releasedPoints(lab, origin.format);
   // Otherwise a later kit has rescored a file of version 2, and copied this lab unchanged.
   const possible = ofFormat.length > 0 ? ofFormat : releasedPoints(lab, 2);
   // Both 0.4.0 and 0.5.0 wrote version 2, and some of their labs differ.
-  return grading.kit === '0.5.0' ? possible.toReversed() : possible;
+  return origin.kit === '0.5.0' ? possible.toReversed() : possible;
 }
 
 /** Returns the scenarios that cap a lab whose rules do not say so; `null` if they do, or if the lab has no cap. */
-function findCappingScenarios(lab: OldLab, { kit }: Grading): readonly string[] | null {
+function findCappingScenarios(lab: OldLab, { kit }: GradeOrigin): readonly string[] | null {
   const cause = lab.scenarios.find(({ id }) => id === (lab.cap ?? lab.forfeit)?.scenario);
   const lacksCaps = ({ violation, isPrivate }: OldScenario): boolean =>
     !isPrivate && Boolean(violation?.rule) && violation?.rule?.caps === undefined;

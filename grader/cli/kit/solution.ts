@@ -52,9 +52,7 @@ interface SolutionOptions {
 
 async function writeSolution(name: string, options: SolutionOptions): Promise<void> {
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
-  const { RAFT_TRACK, solutionFiles, solvedLabs } = await import(
-    '../../publish/handout/solutions/solution.ts'
-  );
+  const { solutionFiles, solvedLabs } = await import('../../publish/handout/solutions/solution.ts');
   const { writeFiles } = await import('../../output/folder.ts');
   const { kitText } = await import('../../publish/handout/kit-files.ts');
   const { allLabs } = await import('../../../labs/optional.ts');
