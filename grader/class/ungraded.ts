@@ -6,8 +6,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
+import { decodeText } from '../base/decode.ts';
 import { readJson } from '../trace/saved-json.ts';
-import { textOf } from '../trace/saved-text.ts';
 import { OWN_SCHEMA } from '../trace/schemas.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, type ResultsDirectory } from './directory.ts';
@@ -49,7 +49,7 @@ export async function readUngraded(
 ): Promise<readonly UngradedSubmission[]> {
   const names = await namesIn(directory.path);
   if (!names.includes(UNGRADED)) return [];
-  const text = textOf(await readFile(join(directory.path, UNGRADED)));
+  const text = decodeText(await readFile(join(directory.path, UNGRADED)));
   const details = names.includes(DETAILS) ? await readDetails(join(directory.path, DETAILS)) : [];
   const known = new Map(details.map((one) => [one.id, one]));
   const graded = new Set(await directory.ids());

@@ -18,7 +18,6 @@ it.each([
   ['CRLF', Buffer.from(TEXT.replaceAll('\n', '\r\n'))],
   ['CR', Buffer.from(TEXT.replaceAll('\n', '\r'))],
   ['UTF-16', Buffer.from(`\uFEFF${TEXT}`, 'utf16le')],
-  ['Windows-1252', Buffer.from(TEXT, 'latin1')],
 ])('a module with %s has the same text', async (_, bytes) => {
   expect(await read((path) => writeFileSync(path, bytes))).toBe(TEXT);
 });

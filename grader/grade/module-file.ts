@@ -3,7 +3,7 @@ import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { SubmissionError } from '../run/submission-error.ts';
 import { isInside, realFolder } from '../sandbox/files/paths.ts';
-import { decodedText } from '../sandbox/files/saved-files.ts';
+import { decodeSource } from '../sandbox/files/saved-files.ts';
 import { readLimited } from '../sandbox/files/source.ts';
 
 /** The text of a module, or the error that is the verdict of all its exercises. */
@@ -21,7 +21,7 @@ export async function readModule(folder: string, name: string): Promise<StudentM
   }
   const bytesOrProblem = await readLimited(path);
   if (typeof bytesOrProblem === 'string') return new SubmissionError(bytesOrProblem, name);
-  const text = decodedText(bytesOrProblem);
+  const text = decodeSource(bytesOrProblem);
   return text === null
     ? new SubmissionError('this is not text in UTF-8. Save the file as UTF-8.', name)
     : text.replace(/\r\n?/g, '\n');

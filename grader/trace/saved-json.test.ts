@@ -11,7 +11,6 @@ it.each([
   ['CRLF', TEXT.replaceAll('\n', '\r\n')],
   ['UTF-16', utf16(`\uFEFF${TEXT}`)],
   ['big-endian UTF-16', utf16(`\uFEFF${TEXT}`).swap16()],
-  ['Windows-1252', Buffer.from(TEXT, 'latin1')],
   ['trailing commas', TEXT.replace('2]', '2,],')],
   ['comments', `// first\r\n${TEXT.replace('[', '/* days */ [')}// last`],
 ])('a file with %s has the same value', (_, content) => {
@@ -32,4 +31,8 @@ it('every file that is cut off has an error with a place', () => {
   for (let end = 1; end < TEXT.length - 1; end += 1) {
     expect(() => readJson(TEXT.slice(0, end))).toThrow(/^line \d, column \d+: /);
   }
+});
+
+it('refuses another encoding, and does not guess it', () => {
+  expect(() => readJson(Buffer.from(TEXT, 'latin1'))).toThrow('not text in UTF-8');
 });

@@ -1,6 +1,6 @@
 /** Reads JSON files as editors and shells save them. The result and the errors are the same on every Node.js. */
 import { evaluate, parse } from '@humanwhocodes/momoa';
-import { textOf } from './saved-text.ts';
+import { decodeExactly } from '../base/decode.ts';
 
 /** The content of a file: its bytes, or its text. */
 export type FileContent = Uint8Array | string;
@@ -16,7 +16,9 @@ export class JsonError extends Error {
  * @throws {@link JsonError}
  */
 export function readJson(content: FileContent): unknown {
-  const text = jsonTextOf(content);
+  const text =
+    typeof content === 'string' ? content.replace(/^\uFEFF/, '') : decodeExactly(content);
+  if (text === null) throw new JsonError('the file is not text in UTF-8; save it as UTF-8');
   try {
     // This parser is much faster, and most files need no other.
     return JSON.parse(text);
@@ -45,9 +47,4 @@ const INVISIBLE = /(?! )[\p{C}\p{Z}]/gu;
 /** The code of a character, such as `U+00A0`. */
 function codeOf(character: string): string {
   return `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`;
-}
-
-/** Returns the text without a byte order mark. It can be in UTF-8, UTF-16 or Windows-1252. */
-export function jsonTextOf(content: FileContent): string {
-  return typeof content === 'string' ? content.replace(/^\uFEFF/, '') : textOf(content);
 }

@@ -320,7 +320,7 @@ describe('a class list', () => {
 
   it('must be text, and must name somebody', () => {
     expect(() => read(Buffer.from([0xc8, 0xe2, 0xe0, 0xed]))).toThrow(
-      'list.csv is not text in UTF-8, UTF-16 or Windows-1252',
+      'the file is not text in UTF-8',
     );
     expect(() => read('Student,ID\n')).toThrow('list.csv names nobody');
   });

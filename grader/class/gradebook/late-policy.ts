@@ -1,11 +1,13 @@
 /** The late policy: its file, and the points that a late submission keeps. */
+
 import { parse, type ValueNode } from '@humanwhocodes/momoa';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
+import { decodeText } from '../../base/decode.ts';
 import type { Course, CourseLatePolicy } from '../../grade/course/course.ts';
 import { DAY_MS } from '../../grade/course/zones.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
-import { type FileContent, JsonError, jsonTextOf, readJson } from '../../trace/saved-json.ts';
+import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { ClassError } from '../class-error.ts';
 import { printable } from '../intake/unreadable.ts';
@@ -76,7 +78,10 @@ export function readPolicy(
   // The schema sees neither repeated keys nor line numbers. So a second pass visits the syntax tree. It refuses
   // repeated keys and unknown labs, and notes the line of each extension.
   const places = new Map<string, string>();
-  const { body } = parse(jsonTextOf(content), { mode: 'jsonc', allowTrailingCommas: true });
+  const { body } = parse(typeof content === 'string' ? content : decodeText(content), {
+    mode: 'jsonc',
+    allowTrailingCommas: true,
+  });
   const visit = (node: ValueNode, path: readonly string[]): void => {
     const seen = new Set<string>();
     for (const { name, value, loc } of node.type === 'Object' ? node.members : []) {

@@ -4,7 +4,7 @@ import { isUtf8 } from 'node:buffer';
 import { extname, posix } from 'node:path';
 import { LAB_KINDS } from '../../run/lab-kinds.ts';
 import { formsOf } from '../../run/languages.ts';
-import { decodedText } from '../../sandbox/files/saved-files.ts';
+import { decodeSource } from '../../sandbox/files/saved-files.ts';
 import { isDenial } from '../../sandbox/launch/machine-fault.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
@@ -66,14 +66,10 @@ export function versionOf(file: string): { readonly name: string; readonly versi
     : { name: `${start}${ending}`, version: Number(version) };
 }
 
-/**
- * Converts a text from the encodings in which Windows saves files: UTF-16 with a byte order mark, and Windows-1252.
- *
- * @returns `null` if the content is not text.
- */
+/** Converts a source file to UTF-8, as {@link decodeSource} reads it. Returns `null` if the content is not text. */
 export function asUtf8(content: Buffer): Buffer | null {
   if (isUtf8(content)) return content;
-  const text = decodedText(content);
+  const text = decodeSource(content);
   return text === null ? null : Buffer.from(text);
 }
 

@@ -18,6 +18,11 @@ describe('an encoding', () => {
     ['windows-1251', Buffer.from('ffede0', 'hex'), 'яна'],
     ['gbk', Buffer.from('d6a3ceb0', 'hex'), '郑伟'],
     ['gbk', Buffer.from('张'), '张'],
+    ['cp949', Buffer.from('b1e88c63', 'hex'), '김똠'],
+    ['windows-1250', Buffer.from('Dvo\xF8\xE1k', 'latin1'), 'Dvořák'],
+    ['windows-1252', Buffer.from('\x8Aimon O\x92Neill', 'latin1'), 'Šimon O’Neill'],
+    // The option is meant for another list of the same command.
+    ['windows-1252', Buffer.from('Müller'), 'Müller'],
   ])('can be %s', async (encoding, bytes, text) => {
     const head = Buffer.from('Name\n');
     expect((await rowsOf(Buffer.concat([head, bytes]), encoding))[1]).toEqual([2, text]);
@@ -36,7 +41,7 @@ describe('an encoding', () => {
   });
 
   it.each([
-    [undefined, 'such as --encoding gbk'],
+    [undefined, 'such as --encoding windows-1252'],
     ['klingon', '--encoding "klingon" is unknown'],
     ['utf-8', 'list is not text in utf-8'],
   ])('of %s is refused for a file in GBK', async (encoding, says) => {

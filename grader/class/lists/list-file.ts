@@ -50,10 +50,14 @@ export async function asCsv(
   return Buffer.from(papa.unparse(lines, { delimiter: '\t', quotes: true }));
 }
 
+/** These encodings accept any bytes, so they would garble a list in UTF-8. Real names in them are never valid UTF-8. */
+const SINGLE_BYTE = /^(windows-|iso-8859-|koi8-|ibm866|macintosh|x-mac-)/;
+
 function decoded(bytes: Buffer, file: string, encoding: string): Buffer {
   const decoder = decoderOf(encoding);
   // One command can read several lists, of which some are in Unicode.
   if (getBOMEncoding(bytes) !== null) return bytes;
+  if (SINGLE_BYTE.test(decoder.encoding) && isUtf8(bytes)) return bytes;
   try {
     return Buffer.from(decoder.decode(bytes));
   } catch {
@@ -74,7 +78,7 @@ function decoderOf(encoding: string): InstanceType<typeof TextDecoder> {
     return new TextDecoder(name, { fatal: true });
   } catch {
     throw new ClassError(
-      `--encoding ${inQuotes(encoding)} is unknown; give a name such as gbk, big5, shift_jis, euc-kr, windows-1250, windows-1251 or macintosh`,
+      `--encoding ${inQuotes(encoding)} is unknown; give a name such as gbk, big5, shift_jis, euc-kr, windows-1250, windows-1251, windows-1252 or macintosh`,
     );
   }
 }

@@ -10,7 +10,7 @@ export const listOption = () =>
   new Option('--roster <csv>', 'class list (CSV or .xlsx); adds students who handed in nothing');
 
 export const encodingOption = () =>
-  new Option('--encoding <name>', 'encoding of a list that is not in Unicode, such as gbk');
+  new Option('--encoding <name>', 'encoding of a list that is not in UTF-8, such as windows-1252');
 
 export const columnsOption = () =>
   new Option('--columns <field=column...>', 'columns of the list, such as name=Alumno login=3');

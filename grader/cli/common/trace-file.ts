@@ -1,11 +1,12 @@
 /** Reads a trace file named on the command line. A sandboxed process checks it, because it may come from a student. */
+
 import { gunzipSync } from 'node:zlib';
+import { decodeText } from '../../base/decode.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { Task } from '../../grade/reader-messages.ts';
 import { Reader, ReaderEnded } from '../../grade/reader-process.ts';
 import { plainly } from '../../run/report/visible.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { jsonTextOf } from '../../trace/saved-json.ts';
 import { UsageError } from '../command-line.ts';
 import { read } from './files.ts';
 
@@ -22,7 +23,7 @@ export async function readTraceText(path: string): Promise<string> {
   // Every gzip file begins with these two bytes.
   const isCompressed = content[0] === 0x1f && content[1] === 0x8b;
   try {
-    return jsonTextOf(isCompressed ? gunzipSync(content, { maxOutputLength }) : content);
+    return decodeText(isCompressed ? gunzipSync(content, { maxOutputLength }) : content);
   } catch (error) {
     if (error instanceof RangeError) throw tooLarge(path);
     throw new UsageError(`${path} is damaged and cannot be unpacked. Record the run again.`);

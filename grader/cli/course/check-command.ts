@@ -1,6 +1,8 @@
 /** `raft-lab course check`: validates a course file, and plays its private scenarios on correct Rafts. */
+
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { UsageError } from '../command-line.ts';
+import { encodingOption } from '../common/list-options.ts';
 import { courseOption, upTo } from '../common/options.ts';
 
 export function addCourseCheck(group: CommandUnknownOpts): void {
@@ -9,6 +11,7 @@ export function addCourseCheck(group: CommandUnknownOpts): void {
     .description('Show what the course gives, and run its private scenarios on correct Rafts.')
     .addOption(courseOption())
     .option('--seeds <count>', 'minimum number of seeds per scenario and Raft', upTo(10_000), 10)
+    .addOption(encodingOption())
     .optionsGroup('Correct Rafts (default in a clone: the reference and all variants):')
     .option('--subjects <file>', 'file from npx raft-lab kit subjects')
     .option('--raft <folder...>', 'folders with your own solutions')

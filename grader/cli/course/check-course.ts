@@ -27,11 +27,15 @@ const NO_RAFTS = [
 export async function checkCourse(
   course: Course,
   labs: readonly Lab[],
-  { seeds, ...choice }: RaftChoice & { readonly seeds: number },
+  {
+    seeds,
+    encoding,
+    ...choice
+  }: RaftChoice & { readonly seeds: number; readonly encoding?: string },
 ): Promise<0 | 1 | 3> {
   print([...overview(course, labs), '', ...courseWarnings(course).map(plainly)]);
   if (course.corrections !== undefined) {
-    const table = readTable(await readList(course.corrections, undefined), course.corrections);
+    const table = readTable(await readList(course.corrections, encoding), course.corrections);
     const ids = course.labs.map(({ id }) => id);
     // The rows are not needed here. Reading them throws if the list has a mistake.
     readCorrections(table, ids);

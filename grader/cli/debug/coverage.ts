@@ -5,6 +5,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decodeText } from '../../base/decode.ts';
 import { shortened } from '../../base/shortened.ts';
 import { type CodeCoverage, coverageOf, type UnrunCode } from '../../diagnosis/coverage.ts';
 import { goCoverage } from '../../diagnosis/go/go-coverage.ts';
@@ -17,7 +18,6 @@ import { counted } from '../../run/report/words.ts';
 import type { Subject } from '../../run/subject.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
-import { textOf } from '../../trace/saved-text.ts';
 import { playScenario } from '../../worker/local/in-process.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
@@ -112,6 +112,6 @@ function placeOf({ place: { file, line }, lastLine }: UnrunCode, folder: string)
 
 async function quoteUnrunCode({ place, uncalled }: UnrunCode, folder: string): Promise<string> {
   if (uncalled !== null) return `all of ${uncalled}`;
-  const lines = textOf(await readFile(join(folder, place.file))).split(/\r\n?|\n/);
+  const lines = decodeText(await readFile(join(folder, place.file))).split(/\r\n?|\n/);
   return lines[place.line - 1]?.slice(place.column).trim() ?? '';
 }

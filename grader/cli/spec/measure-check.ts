@@ -3,9 +3,11 @@
  * module, one at a time, and runs the default check on each. A mistake that no model catches is a survivor. Each
  * survivor must be listed in a file such as `spec/survivors.json`, with the reason why it is safe.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decodeText } from '../../base/decode.ts';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import { withParents } from '../../formal/tla/mistakes/expressions.ts';
@@ -94,7 +96,7 @@ export async function measureCheck(
     const correct = parse(text.toString(), file);
     const library = (name: string) => {
       const path = specFile(options.folder, `${name}.tla`);
-      return existsSync(path) ? parse(readFileSync(path, 'utf8'), `${name}.tla`) : null;
+      return existsSync(path) ? parse(decodeText(readFileSync(path)), `${name}.tla`) : null;
     };
     const all = mistakesOf(correct, withParents(correct, library));
     const sample = options.all ? all : sampleOf(all, options.sample);

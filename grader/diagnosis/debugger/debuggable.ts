@@ -1,10 +1,12 @@
 /** A submission for a debugger: each file is a script with the file's name, and there is no loop guard to step through. */
+
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
+import { decodeText } from '../../base/decode.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
 import { unconfined } from '../../sandbox/load/built-ins.ts';
 import type { CodeSubject, LoadedCode } from '../../sandbox/load/load.ts';
@@ -30,7 +32,7 @@ export function debuggable<Handlers>(
     const source =
       path === null
         ? undefined
-        : { url: pathToFileURL(path).href, text: readFileSync(path, 'utf8') };
+        : { url: pathToFileURL(path).href, text: decodeText(readFileSync(path)) };
     const script = new Script(layout.text(source), {
       filename: source?.url ?? 'raft-lab-bundler.js',
     });

@@ -1,6 +1,8 @@
 /** Reads a model from files: a module, the modules that it needs, and its configuration. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { decodeText } from '../../base/decode.ts';
 import { compileModel, type Model } from './check/model.ts';
 import { specError } from './error.ts';
 import { keepingParse } from './kept.ts';
@@ -92,7 +94,7 @@ function readAndCompile(files: ModelFiles, parse: Parse): Model {
     throw specError({ file: module, line: 1, column: 1 }, 'this file does not exist');
   }
   const config = files.config ?? join(dirname(module), `${name}.cfg`);
-  const text = files.configText ?? readFileSync(config, 'utf8');
+  const text = files.configText ?? decodeText(readFileSync(config));
   const withoutProperties = files.stepsOnly ? { invariants: [], properties: [] } : {};
   const parsedConfig = { ...parseConfig(text, basename(config)), ...withoutProperties };
   return compileModel(root, parsedConfig, library, files);
@@ -101,5 +103,5 @@ function readAndCompile(files: ModelFiles, parse: Parse): Model {
 /** Reads a file from the first folder that has it; `null` if none does. */
 function readFromFirstFolder(file: string, folders: readonly string[]): string | null {
   const path = folders.map((folder) => join(folder, file)).find((each) => existsSync(each));
-  return path === undefined ? null : readFileSync(path, 'utf8');
+  return path === undefined ? null : decodeText(readFileSync(path));
 }

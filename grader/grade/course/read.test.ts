@@ -58,12 +58,17 @@ describe('a course file', () => {
     ['a byte order mark', Buffer.from(`\uFEFF${text}`)],
     ['UTF-16', utf16],
     ['big-endian UTF-16', Buffer.from(utf16).swap16()],
-    ['Windows-1252', Buffer.from(text, 'latin1')],
+    ['a stray byte in a comment', Buffer.concat([Buffer.from(`${text}\n# `), Buffer.of(0xfc)])],
     ['CRLF', text.replaceAll('\n', '\r\n')],
     ['CR', text.replaceAll('\n', '\r')],
     ['no-break spaces', text.replaceAll(' ', '\u00A0')],
   ])('is the same with %s', (_, content) => {
     expect(read(content)).toEqual(read(text));
+  });
+
+  it('is refused with a value in another encoding', () => {
+    const content = Buffer.from('version: 1\nlabs:\n  2A: {title: Übung}', 'latin1');
+    expect(() => read(content)).toThrow(':3: this line is not text in UTF-8');
   });
 
   it('keeps ids and names that look like numbers', () => {

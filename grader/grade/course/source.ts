@@ -1,4 +1,5 @@
 /** Parses a course file as YAML, and remembers the line of each value, so that each error can name its line. */
+
 import {
   type Document,
   isMap,
@@ -9,8 +10,9 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
+import { decodeText, STRAY_BYTE } from '../../base/decode.ts';
 import { plainly } from '../../run/report/visible.ts';
-import { type FileContent, jsonTextOf } from '../../trace/saved-json.ts';
+import type { FileContent } from '../../trace/saved-json.ts';
 import { CourseError } from './course.ts';
 
 /** The keys that lead to a value, such as `['labs', '2A', 'drop', '0']`. */
@@ -42,8 +44,9 @@ export class CourseSource {
   /** @throws CourseError if the content is not YAML. */
   constructor(content: FileContent, file: string) {
     this.file = file;
+    const saved = typeof content === 'string' ? content : decodeText(content);
     // Text from a web page or a word processor has no-break spaces.
-    const text = jsonTextOf(content).replace(/\r\n?/g, '\n').replaceAll('\u00A0', ' ');
+    const text = saved.replace(/\r\n?/g, '\n').replaceAll('\u00A0', ' ');
     if (text.length > CHARACTERS_MAX) {
       throw new CourseError(`${file} has more than ${CHARACTERS_MAX} characters.`);
     }
@@ -54,6 +57,7 @@ export class CourseSource {
       const cause = CAUSES[error.code] ?? `this is not valid YAML (${error.message}).`;
       throw new CourseError(`${this.#placeAt(error.pos[0])}: ${plainly(cause)}`);
     }
+    this.#refuseStrayBytes();
     this.#refuseDuplicateKeys();
     this.data = this.#plainData();
   }
@@ -86,6 +90,18 @@ export class CourseSource {
 
   #placeAt(offset: number): string {
     return `${this.file}:${Math.max(1, this.#lines.linePos(offset).line)}`;
+  }
+
+  /** Refuses a byte of another encoding in a key or a value, such as a student's name. In a comment, it does no harm. */
+  #refuseStrayBytes(): void {
+    visit(this.#document, {
+      Scalar: (_, { value, range }) => {
+        if (!String(value).includes(STRAY_BYTE)) return;
+        throw new CourseError(
+          `${this.#placeAt(range?.[0] ?? 0)}: this line is not text in UTF-8. Save the file as UTF-8.`,
+        );
+      },
+    });
   }
 
   /** Throws if a map has a key twice. The parser's own check would name the wrong line, and takes quadratic time. */

@@ -7,7 +7,7 @@ import { PrivateScenarioError, type PrivateScript } from '../../run/private-scri
 import { checkCompiler } from '../../sandbox/compile/compiler.ts';
 import { forbiddenUses } from '../../sandbox/compile/forbidden.ts';
 import { instrument } from '../../sandbox/compile/instrument.ts';
-import { decodedText } from '../../sandbox/files/saved-files.ts';
+import { decodeSource } from '../../sandbox/files/saved-files.ts';
 import { LIBRARY_NAME, type ScenarioLibrary } from './load.ts';
 import { placeAt } from './places.ts';
 
@@ -63,7 +63,7 @@ async function bundled(path: string, options: BuildOptions): Promise<readonly st
       // Not the path, because esbuild reads an entry point with `*` as a pattern.
       onResolve({ filter: /^\$entry$/ }, () => ({ path }));
       onLoad({ filter: /\.[cm]?ts$/, namespace: 'file' }, async (source) => {
-        const contents = decodedText(await readFile(source.path));
+        const contents = decodeSource(await readFile(source.path));
         return contents === null ? null : { contents, loader: 'ts' };
       });
     },

@@ -7,7 +7,7 @@ import { gzipSync, unzipSync } from 'fflate';
 import { zipChecksums } from '../../base/zip-directory.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
-import { decodedText, originalName } from '../../sandbox/files/saved-files.ts';
+import { decodeSource, originalName } from '../../sandbox/files/saved-files.ts';
 import { FILE_MAX, tooLarge } from '../../sandbox/files/source-limits.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { isOfService, isSource, listOf, moduleIn, nameProblem } from './file-names.ts';
@@ -243,7 +243,7 @@ async function bytesOf(file: File): Promise<Uint8Array> {
 }
 
 function decodeFile(path: string, bytes: Uint8Array): string {
-  const text = decodedText(bytes);
+  const text = decodeSource(bytes);
   if (text === null) refuse(`${path} is not text. Save the file as UTF-8.`);
   return text.replace(/\r\n?/g, '\n');
 }

@@ -157,7 +157,6 @@ describe('loading', () => {
     ['the paths of Windows', { 'hw\\Raft.ts': MINE['raft.ts'], 'hw\\lib\\own.ts': 'own\n' }],
     ['BOM and CRLF', { ...MINE, 'raft.ts': '\uFEFFé\r\nraft\r\n' }],
     ['UTF-16', { ...MINE, 'raft.ts': Buffer.from('\uFEFFé\nraft\n', 'utf16le') }],
-    ['Windows-1252', { ...MINE, 'raft.ts': Buffer.from('é\nraft\n', 'latin1') }],
     ['an untouched skeleton beside it', { ...below('a/', SKELETON), ...below('b/', MINE) }],
   ])('finds the Raft in a zip with %s', async (_, files) => {
     const work = new FakeBrowser().open();

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { transform } from 'esbuild';
-import { textOf } from '../../trace/saved-text.ts';
+import { decodeText } from '../../base/decode.ts';
 
 /** An error of `tsc`. */
 export interface TypeDiagnostic {
@@ -67,7 +67,7 @@ async function isInRunningCode({ path, line, column }: TypeDiagnostic): Promise<
   // Put a mark before the name, strip the types, and see whether the mark remains.
   const mark = '$unknown$';
   try {
-    const lines = textOf(await readFile(path)).split(/\r\n?|\n/);
+    const lines = decodeText(await readFile(path)).split(/\r\n?|\n/);
     const text = lines[line - 1] ?? '';
     const marked = lines.with(line - 1, text.slice(0, column - 1) + mark + text.slice(column - 1));
     return (await transform(marked.join('\n'), { loader: 'ts' })).code.includes(mark);

@@ -1,5 +1,7 @@
 /** The checks and the errors that both compilers share: esbuild in `bundle.ts`, and that of the lab page. */
+
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
+import { STRAY_BYTE } from '../../base/decode.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { OUTPUT_MAX } from '../files/source-limits.ts';
 import { type ForbiddenUse, forbiddenUses, syntaxOf } from './forbidden.ts';
@@ -9,6 +11,8 @@ import { EXPORTS_NAME, type Instrumented, instrument } from './instrument.ts';
 const ERRORS_MAX = 5;
 /** The maximum number of characters that are quoted from a line. */
 const LINE_MAX = 200;
+
+const NOT_UTF8 = 'This line has a character that is not in UTF-8. Save the file as UTF-8.';
 
 export const TOO_LARGE = 'the code is too large, or has too deeply nested statements.';
 export const COMPUTED_IMPORT =
@@ -62,6 +66,7 @@ export function compileError(problems: readonly CompileProblem[]): SubmissionErr
   const text = [
     first.text,
     ...(line === '' ? [] : [`    ${line}`]),
+    ...(first.lineText.includes(STRAY_BYTE) ? [NOT_UTF8] : []),
     ...others.map((other) => `${other.where === null ? '' : `${other.where}: `}${other.text}`),
   ];
   const verdict = first.text === COMPUTED_IMPORT ? 'forbidden' : 'crashed';

@@ -1,5 +1,5 @@
-/** Source files as users save them: renamed by a browser, or in an encoding of Windows. */
-import { textOf } from '../../trace/saved-text.ts';
+/** Source files as users save them: renamed by a browser, or with bytes that are not UTF-8. */
+import { decodeText, STRAY_BYTE } from '../../base/decode.ts';
 
 /** A number in brackets just before the extension: ` (1)` in `log (1).ts`. */
 const COPY_NUMBER = / ?\(\d+\)(?=\.\w+$)/;
@@ -15,8 +15,14 @@ export function originalName(path: string): string {
     .replace(COPY_NUMBER, '');
 }
 
-/** Reads UTF-8, UTF-16 with a byte order mark, and Windows-1252. Returns `null` if the content is not text. */
-export function decodedText(content: Uint8Array): string | null {
-  const text = textOf(content);
-  return text.includes('\0') ? null : text;
+/**
+ * Returns the text of a source file, or `null` for a binary file. Such a file has zeros, and much else that is no text.
+ * A single zero counts as a stray byte, because Go refuses it even in a comment.
+ */
+export function decodeSource(content: Uint8Array): string | null {
+  const text = decodeText(content);
+  if (!text.includes('\0')) return text;
+  const withoutZeros = text.replaceAll('\0', STRAY_BYTE);
+  const readable = withoutZeros.replaceAll(STRAY_BYTE, '');
+  return readable.length > 0.75 * text.length ? withoutZeros : null;
 }

@@ -5,7 +5,7 @@
  * a thousand nested brackets must not hang or crash them.
  */
 import { open, stat } from 'node:fs/promises';
-import { decodedText } from './saved-files.ts';
+import { decodeSource } from './saved-files.ts';
 import { FILE_MAX, tooDeep, tooLarge } from './source-limits.ts';
 
 /** The text of a file, or the problem in a sentence for the student. */
@@ -16,7 +16,7 @@ export type SourceFile =
 export async function readSource(path: string): Promise<SourceFile> {
   const bytes = await readLimited(path);
   if (typeof bytes === 'string') return { problem: bytes };
-  const text = decodedText(bytes);
+  const text = decodeSource(bytes);
   if (text === null) return { problem: 'this is not text in UTF-8. Save the file as UTF-8.' };
   const problem = tooDeep(text);
   return problem === null ? { text } : { problem };

@@ -1,7 +1,7 @@
 /** The XML files in a workbook, and the links between them (ECMA-376, part 2). */
 import { posix } from 'node:path';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
-import { textOf } from '../../../trace/saved-text.ts';
+import { decodeText } from '../../../base/decode.ts';
 import type { HandedInFile } from '../../intake/handed-in.ts';
 
 export interface PartLink {
@@ -17,7 +17,7 @@ export async function partAt(
   path: string | undefined,
 ): Promise<XmlElement | null> {
   const file = files.find((one) => one.path.toLowerCase() === path?.toLowerCase());
-  return file === undefined ? null : parseXml(textOf(await file.read()).trim()).root;
+  return file === undefined ? null : parseXml(decodeText(await file.read()).trim()).root;
 }
 
 /** @param path - The file in which the links start; empty for the whole workbook. */

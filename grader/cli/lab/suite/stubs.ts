@@ -2,8 +2,10 @@
  * Finds out which stubs a student has replaced, in TypeScript or in Go. A stub is a function of the skeleton that only
  * calls `notWrittenYet` with its name and its lab.
  */
+
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { decodeText } from '../../../base/decode.ts';
 import { readStarters } from '../../../publish/handout/starters.ts';
 
 /**
@@ -29,7 +31,7 @@ export async function stubsOf(folder: string): Promise<readonly SkeletonStub[]> 
   const stubs: SkeletonStub[] = [];
   for (const [path, given] of await readStarters(dirname(folder))) {
     const file = path.replace('skeleton/', '');
-    const text = await readFile(join(folder, file), 'utf8').catch(() => '');
+    const text = await readFile(join(folder, file)).then(decodeText, () => '');
     for (const [, name = '', lab = ''] of `${given}`.matchAll(STUB)) {
       const left = [...text.matchAll(STUB)].find((match) => match[1] === name);
       const where = left ? `${file}:${text.slice(0, left.index).split('\n').length}` : null;

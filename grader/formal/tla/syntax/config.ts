@@ -1,6 +1,6 @@
 /** The configuration of a model: the `.cfg` file beside a module, in TLC's format. */
 import { type Place, specError } from '../error.ts';
-import { refuseUtf16, withLineFeeds } from './source.ts';
+import { withLineFeeds } from './source.ts';
 
 /** A value in a configuration. A bare word is a model value. */
 export type Setting =
@@ -75,7 +75,6 @@ interface Token {
 
 /** Reads the text of a `.cfg` file. */
 export function parseConfig(text: string, file: string): Config {
-  refuseUtf16(text, file);
   return new ConfigReader(tokensOf(withLineFeeds(text), file), {
     file,
     line: 1,

@@ -8,7 +8,7 @@ import type { Definition, Expr, Instance, Module, Param, Unit } from './ast.ts';
 import { boundsOf, expressionOf, operatorName } from './expression.ts';
 import { checkLists } from './nesting.ts';
 import { conflictsIn } from './precedence.ts';
-import { refuseUtf16, Source } from './source.ts';
+import { Source } from './source.ts';
 import { Tree } from './tree.ts';
 
 /** Parses a file and returns its first module. */
@@ -37,7 +37,6 @@ export async function openParser(
   parser.setLanguage(await Language.load(grammar));
   return (text, file) => {
     if (text.trim() === '') throw specError({ file, line: 1, column: 1 }, 'this file is empty');
-    refuseUtf16(text, file);
     const source = new Source(text, file);
     checkLists(source);
     const tree = parser.parse((index) => source.copy.slice(index, index + PIECE));

@@ -38,12 +38,6 @@ test('an empty file is called empty', () => {
   expect(() => parse('\r\n', 'M.tla')).toThrow('M.tla, line 1, column 1: this file is empty');
 });
 
-test('a file in UTF-16 is named as such', () => {
-  const text = Buffer.from('\uFEFFINIT Init', 'utf16le').toString();
-  expect(() => parse(text, 'M.tla')).toThrow('this file is in UTF-16');
-  expect(() => parseConfig(text, 'M.cfg')).toThrow('this file is in UTF-16');
-});
-
 test('a string keeps its tabs and emojis', async () => {
   expect(await evaluate('"a\tb😀"')).toBe('"a\\tb😀"');
 });

@@ -5,7 +5,7 @@
  * The grammar reads a copy of the text in which each character takes one of SANY's columns. All places and names are
  * taken from the text itself, so an editor finds them, and a string keeps its tabs.
  */
-import { type Place, specError } from '../error.ts';
+import type { Place } from '../error.ts';
 
 /** SANY has a tab stop at every eighth column. */
 export const TAB_SIZE = 8;
@@ -24,12 +24,6 @@ const MISREAD = /[\uD800-\uDFFF\0\u0085]|[^\S \t-\r]/g;
  * column, is allowed in a comment, and is an error in a formula.
  */
 const STAND_IN = '\uFFFD';
-
-/** Refuses a file in UTF-16 that was read as UTF-8. Its byte order mark is then unreadable, and NULs follow. */
-export function refuseUtf16(text: string, file: string): void {
-  if (!text.startsWith('\uFFFD\uFFFD') || !text.includes('\0')) return;
-  throw specError({ file, line: 1, column: 1 }, 'this file is in UTF-16; save it as UTF-8');
-}
 
 /** Replaces each CR that ends a line alone. A CR before an LF is harmless, and stays. */
 export function withLineFeeds(text: string): string {

@@ -1,7 +1,9 @@
 /** The jobs for TLC and for the kit's own checker: the models of `spec/` and the weakenings of `spec/weakenings/`. */
+
 import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decodeText } from '../../../base/decode.ts';
 
 /** A specification with one rule broken on purpose: a row of a table in `spec/weakenings/`. */
 export interface Weakening {
@@ -189,6 +191,6 @@ export function withoutChecks(config: string): string {
 
 /** Reads a configuration without a byte order mark and with LF, as the edits of a weakening expect it. */
 async function configOf(spec: string, model: string): Promise<string> {
-  const saved = await readFile(specFile(spec, `${model}.cfg`), 'utf8');
-  return saved.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  const saved = decodeText(await readFile(specFile(spec, `${model}.cfg`)));
+  return saved.replace(/\r\n?/g, '\n');
 }
