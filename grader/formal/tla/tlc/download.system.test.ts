@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -62,11 +62,10 @@ describe('a download', () => {
     expect(asked).toEqual(['/tla2tools.jar whole']);
   });
 
-  it('deletes a file with a wrong checksum', async () => {
+  it('keeps no file with a wrong checksum', async () => {
     const url = await serve((_, response) => response.end('something else'));
     await expect(download({ url, file, sha256 })).rejects.toThrow(/SHA-256 .* expected/);
     expect(existsSync(file)).toBe(false);
-    expect(existsSync(`${file}.part`)).toBe(false);
   });
 
   it('continues after an interruption', async () => {
@@ -82,12 +81,13 @@ describe('a download', () => {
   });
 
   it('starts again if the server cannot continue a download', async () => {
-    const url = await serve((_, response) => response.end(content));
-    await download({ url: `${url}`, file, sha256: sha256 });
-    const other = `${file}.other`;
-    await writeFile(`${other}.part`, 'half of it');
-    await download({ url, file: other, sha256 });
-    expect(await readFile(other)).toEqual(content);
+    const url = await serve((_, response) => {
+      response.writeHead(200, { 'content-length': content.length });
+      if (asked.length > 1) response.end(content);
+      else response.write(content.subarray(0, 50_000), () => response.socket?.end());
+    });
+    await download({ url, file, sha256 });
+    expect(await readFile(file)).toEqual(content);
   });
 
   it('follows a redirection', async () => {

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { EnvHttpProxyAgent, interceptors, request } from 'undici';
+import { EnvHttpProxyAgent, errors, interceptors, request } from 'undici';
 import { writeWhole } from '../../../base/whole-file.ts';
 
 /** A file to download, its destination path, and its checksum. */
@@ -26,7 +26,10 @@ export async function download({ file, sha256, url }: Download): Promise<void> {
   writeWhole(file, content);
 }
 
-async function contentAt(url: string): Promise<Uint8Array> {
+/** A server that cannot resume a transfer is asked for the whole file again, up to this many times. */
+const RESTARTS_MAX = 3;
+
+async function contentAt(url: string, restarts = 0): Promise<Uint8Array> {
   const dispatcher = new EnvHttpProxyAgent().compose(
     interceptors.retry({ maxRetries: 3, minTimeout: 100, statusCodes: [] }),
     interceptors.redirect({ maxRedirections: 5 }),
@@ -36,6 +39,8 @@ async function contentAt(url: string): Promise<Uint8Array> {
     if (statusCode !== 200) throw new Error(`it returned status ${statusCode}`);
     return await body.bytes();
   } catch (error) {
+    const cannotResume = error instanceof errors.RequestRetryError;
+    if (cannotResume && restarts < RESTARTS_MAX) return await contentAt(url, restarts + 1);
     throw new DownloadError(`cannot download ${url}: ${(error as Error).message}`);
   } finally {
     await dispatcher.destroy();
