@@ -6,17 +6,22 @@
  * lengths.
  */
 
-import { isRecord } from '../base/objects.ts';
+import * as v from 'valibot';
 import type { SubmissionError } from '../run/submission-error.ts';
+import {
+  fieldsOf,
+  listOf,
+  type MessageSchema,
+  messageOf,
+  parseMessage,
+  textUpTo,
+} from './message-schemas.ts';
 
 /** A task of a reader. Both sides know it by its name. */
 export interface Task<Input, Output> {
   readonly name: string;
-  /**
-   * Validates the output of a reader, and returns it without any extra fields; `null` if it is too long or has the
-   * wrong type.
-   */
-  check(output: unknown): Output | null;
+  /** Checks the types and the sizes in the reader's output. */
+  readonly output: MessageSchema<Output>;
   /** Never set. It exists only to carry the input type. */
   readonly input?: Input;
 }
@@ -49,31 +54,27 @@ export type ReaderMessage =
   /** The reader asks the grader to put a file where it can read it. The task's input gives the files their numbers. */
   | { readonly kind: 'wants'; readonly file: number };
 
+/** A text of a reader, such as a name or a note. */
+export const SHORT_TEXT = textUpTo(10_000);
+
+/** The notes of a reader for the student. */
+export const NOTES = listOf(SHORT_TEXT, 100);
+
+/** The fields of {@link ErrorData}. */
+export const ERROR_FIELDS = {
+  text: SHORT_TEXT,
+  where: v.nullable(SHORT_TEXT),
+  verdict: v.picklist(['crashed', 'forbidden']),
+};
+
+const READER_MESSAGE: MessageSchema<ReaderMessage> = v.union([
+  messageOf('done', { output: v.unknown() }),
+  messageOf('refused', { error: fieldsOf(ERROR_FIELDS) }),
+  messageOf('fault', { text: SHORT_TEXT }),
+  messageOf('wants', { file: v.pipe(v.number(), v.safeInteger()) }),
+]);
+
 /** Parses a message from a reader; `null` if it is invalid. The output is not checked yet. */
 export function parseReaderMessage(value: unknown): ReaderMessage | null {
-  if (!isRecord(value)) return null;
-  const { kind, text, file, output } = value;
-  if (kind === 'done') return { kind, output };
-  if (kind === 'fault' && isText(text)) return { kind, text };
-  if (kind === 'wants' && Number.isSafeInteger(file)) return { kind, file: Number(file) };
-  const error = kind === 'refused' ? parseErrorData(value['error']) : null;
-  return error === null ? null : { kind: 'refused', error };
-}
-
-export function parseErrorData(value: unknown): ErrorData | null {
-  if (!isRecord(value)) return null;
-  const { text, where, verdict } = value;
-  if (!isText(text) || !(where === null || isText(where))) return null;
-  return verdict === 'crashed' || verdict === 'forbidden' ? { text, where, verdict } : null;
-}
-
-export { isRecord };
-
-/** @param most - The maximum length, in characters. */
-export function isText(value: unknown, most = 10_000): value is string {
-  return typeof value === 'string' && value.length <= most;
-}
-
-export function isTexts(value: unknown, most = 100): value is readonly string[] {
-  return Array.isArray(value) && value.length <= most && value.every((text) => isText(text));
+  return parseMessage(READER_MESSAGE, value);
 }

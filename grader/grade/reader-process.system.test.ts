@@ -7,8 +7,9 @@ import type { SandboxLevel } from '../sandbox/launch/level.ts';
 import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { bundleIn, readerOf } from './bundle-task.ts';
+import { textUpTo } from './message-schemas.ts';
 import { READY } from './process/frames.ts';
-import { isText, type Task } from './reader-messages.ts';
+import type { Task } from './reader-messages.ts';
 import { Reader } from './reader-process.ts';
 
 let programs: Programs;
@@ -90,7 +91,7 @@ const says = (message: object): string => `
 
 const SHORT_TEXT: Task<object, string> = {
   name: 'x',
-  check: (output) => (isText(output, 5) ? output : null),
+  output: textUpTo(5),
 };
 
 describe('the grader does not trust a reader', () => {

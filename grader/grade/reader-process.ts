@@ -9,6 +9,7 @@ import { launch } from '../sandbox/launch/launch.ts';
 import { atLeast, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { denialIn, machineError } from '../sandbox/launch/machine-fault.ts';
 import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
+import { parseMessage } from './message-schemas.ts';
 import { ProcessorTime } from './process/limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
@@ -120,7 +121,7 @@ export class Reader {
         throw new SubmissionError(text, where, verdict);
       }
       if (answer.kind === 'fault') throw errorOfFault(answer.text);
-      const output = answer.kind === 'done' ? task.check(answer.output) : null;
+      const output = answer.kind === 'done' ? parseMessage(task.output, answer.output) : null;
       if (output !== null) return { kind: 'done', output };
       this.close();
       return answer.kind === 'ended' ? answer : FOREIGN;

@@ -3,11 +3,12 @@
  * reader, piece by piece. The reader checks all properties on it, and replies with a few facts.
  */
 
-import { isRecord } from '../base/objects.ts';
+import * as v from 'valibot';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { isText, type Task } from './reader-messages.ts';
+import { fieldsOf } from './message-schemas.ts';
+import { SHORT_TEXT, type Task } from './reader-messages.ts';
 
 /** The facts about a trace that matter for a passed run. */
 export type TraceFacts = Pick<RunResult, 'scenario' | 'seed' | 'events' | 'since'> & {
@@ -35,20 +36,17 @@ export interface PieceToCheck {
 /** The reply to the last piece has the facts, unless the text is not a trace. All other replies have `null`. */
 export const CHECK_TRACE: Task<PieceToCheck, { readonly facts: TraceFacts | null }> = {
   name: 'check trace',
-  check(output) {
-    if (!isRecord(output)) return null;
-    const { facts } = output;
-    if (facts === null) return { facts };
-    if (!isRecord(facts)) return null;
-    const { scenario, seed, events, broken, text, since, isWhole } = facts;
-    const isRight =
-      isText(scenario) &&
-      typeof seed === 'number' &&
-      typeof events === 'number' &&
-      (broken === null || isText(broken)) &&
-      isText(text) &&
-      (since === null || typeof since === 'number') &&
-      typeof isWhole === 'boolean';
-    return isRight ? { facts: { scenario, seed, events, broken, text, since, isWhole } } : null;
-  },
+  output: fieldsOf({
+    facts: v.nullable(
+      fieldsOf({
+        scenario: SHORT_TEXT,
+        seed: v.number(),
+        events: v.number(),
+        broken: v.nullable(SHORT_TEXT),
+        text: SHORT_TEXT,
+        since: v.nullable(v.number()),
+        isWhole: v.boolean(),
+      }),
+    ),
+  }),
 };

@@ -3,15 +3,17 @@
  *
  * A student may have sent the file. Its lines contain only changes, so a small file can describe gigabytes of states.
  */
-import { isRecord } from '../base/objects.ts';
+
+import * as v from 'valibot';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import { LINES_MAX } from './jobs.ts';
-import { isTexts, type Task } from './reader-messages.ts';
+import { fieldsOf, listOf } from './message-schemas.ts';
+import { SHORT_TEXT, type Task } from './reader-messages.ts';
 
 /** Refuses a text that is not a valid trace. */
 export const VALIDATE_TRACE: Task<{ readonly text: string }, true> = {
   name: 'validate trace',
-  check: (output) => (output === true ? output : null),
+  output: v.literal(true),
 };
 
 /** Compares a trace with the specification. */
@@ -20,11 +22,5 @@ export const EXPLAIN_TRACE: Task<
   { readonly isAllowed: boolean; readonly lines: readonly string[] }
 > = {
   name: 'explain trace',
-  check(output) {
-    if (!isRecord(output)) return null;
-    const { isAllowed, lines } = output;
-    return typeof isAllowed === 'boolean' && isTexts(lines, LINES_MAX)
-      ? { isAllowed, lines }
-      : null;
-  },
+  output: fieldsOf({ isAllowed: v.boolean(), lines: listOf(SHORT_TEXT, LINES_MAX) }),
 };

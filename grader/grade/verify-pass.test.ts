@@ -17,6 +17,7 @@ import { staleRead } from '../service/report/failures.test-helper.ts';
 import { serviceTraceText } from '../service/trace/lines.ts';
 import { toLines } from '../trace/file.ts';
 import { traceChecking } from '../worker/reader/trace-judge.ts';
+import { parseMessage } from './message-schemas.ts';
 import { CHECK_TRACE } from './trace-check.ts';
 import { compared } from './verify-pass.ts';
 
@@ -42,7 +43,7 @@ async function rechecked(
   const add = (piece: string) => check.do({ scenario: scenario.id, piece }, refuse);
   // Pieces end anywhere.
   for (const piece of (seen.trace ?? trace).match(/.{1,99}/gs) ?? []) await add(piece);
-  const { facts } = CHECK_TRACE.check(await add('')) ?? { facts: null };
+  const { facts } = parseMessage(CHECK_TRACE.output, await add('')) ?? { facts: null };
   return compared(result, { again: seen.again ?? result, facts, properties });
 }
 
@@ -89,7 +90,8 @@ describe('a passed run', () => {
     const check = traceChecking([lab]);
     const refuse = () => Promise.reject(new Error('it needs no file'));
     await check.do({ ...input, piece: trace }, refuse);
-    const { facts } = CHECK_TRACE.check(await check.do({ ...input, piece: '' }, refuse)) ?? {};
+    const { facts } =
+      parseMessage(CHECK_TRACE.output, await check.do({ ...input, piece: '' }, refuse)) ?? {};
     expect(facts?.broken).toBe('allowed-steps');
   });
 
@@ -108,7 +110,7 @@ describe('a passed run of a service', () => {
     const refuse = () => Promise.reject(new Error('it needs no file'));
     await check.do({ scenario: '3A.1', piece: text }, refuse);
     const answer = await check.do({ scenario: '3A.1', piece: '' }, refuse);
-    const { facts } = CHECK_TRACE.check(answer) ?? { facts: null };
+    const { facts } = parseMessage(CHECK_TRACE.output, answer) ?? { facts: null };
     const { scenario, seed } = run.run;
     const passed = { ...result, scenario, seed, events: run.events.length };
     return compared(passed, { again: passed, facts, properties: lab3A.properties });

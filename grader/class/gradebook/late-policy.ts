@@ -78,7 +78,7 @@ export function readPolicy(
   // The schema sees neither repeated keys nor line numbers. So a second pass visits the syntax tree. It refuses
   // repeated keys and unknown labs, and notes the line of each extension.
   const places = new Map<string, string>();
-  const { body } = parse(typeof content === 'string' ? content : decodeText(content), {
+  const { body } = parse(decodeText(Buffer.from(content)), {
     mode: 'jsonc',
     allowTrailingCommas: true,
   });

@@ -1,11 +1,13 @@
 /** The class-grading tasks for a reader (a sandboxed process): finding a Raft, and fingerprinting it. */
+
+import * as v from 'valibot';
+import { fieldsOf, listOf, textUpTo } from '../../grade/message-schemas.ts';
 import {
+  ERROR_FIELDS,
   type ErrorData,
   errorData,
-  isRecord,
-  isText,
-  isTexts,
-  parseErrorData,
+  NOTES,
+  SHORT_TEXT,
   type Task,
 } from '../../grade/reader-messages.ts';
 import type { WantedWork } from './find-work.ts';
@@ -40,33 +42,27 @@ type OpenOutput = Pick<
   readonly problem: Problem | null;
 };
 
+/** The name of a file, and its content in base64, which makes it a third longer. */
+const codeFile = v.strictTuple([
+  v.pipe(SHORT_TEXT, v.check(staysInFolder)),
+  textUpTo(2 * CODE_MAX),
+]);
+
 export const OPEN: Task<OpenInput, OpenOutput> = {
   name: 'open',
-  check(output) {
-    if (!isRecord(output)) return null;
-    const { folder, notes, hasUnusedFiles, hasSkippedUpload, hash, code } = output;
-    const problem = output['problem'] === null ? null : parseProblem(output['problem']);
-    const isRight =
-      isText(folder) &&
-      isTexts(notes) &&
-      typeof hasUnusedFiles === 'boolean' &&
-      typeof hasSkippedUpload === 'boolean' &&
-      isText(hash) &&
-      Array.isArray(code) &&
-      code.every(isCodeFile) &&
-      (problem !== null || output['problem'] === null);
-    return isRight
-      ? { folder, notes, hasUnusedFiles, hasSkippedUpload, hash, code, problem }
-      : null;
-  },
+  output: fieldsOf({
+    folder: SHORT_TEXT,
+    notes: NOTES,
+    hasUnusedFiles: v.boolean(),
+    hasSkippedUpload: v.boolean(),
+    hash: SHORT_TEXT,
+    code: v.array(codeFile),
+    problem: v.nullable(fieldsOf({ ...ERROR_FIELDS, reason: SHORT_TEXT })),
+  }),
 };
 
-/** Validates a file from the reader. The grader writes it to disk, so its path must stay inside the folder. */
-function isCodeFile(file: unknown): file is OpenOutput['code'][number] {
-  if (!Array.isArray(file) || file.length !== 2) return false;
-  const [name, content] = file;
-  // Base64 makes the content a third longer.
-  if (!isText(name) || !isText(content, 2 * CODE_MAX)) return false;
+/** Checks the name of a file from the reader. The grader writes the file to disk, so it must stay inside the folder. */
+function staysInFolder(name: string): boolean {
   // Only the path is checked, so the size and `read` are placeholders.
   const [checked, ...others] = checkedFiles([{ path: name, size: 0, read: refuse }]);
   return checked !== undefined && others.length === 0 && !name.includes('\\');
@@ -74,13 +70,6 @@ function isCodeFile(file: unknown): file is OpenOutput['code'][number] {
 
 async function refuse(): Promise<never> {
   throw new Error('only the name counts');
-}
-
-function parseProblem(value: unknown): Problem | null {
-  const data = parseErrorData(value);
-  if (data === null || !isRecord(value)) return null;
-  const { reason } = value;
-  return isText(reason) ? { ...data, reason } : null;
 }
 
 export function problemData(error: UnreadableError): Problem {
@@ -105,5 +94,5 @@ const FINGERPRINTS_MAX = 100_000;
 /** Returns the lines of syntax.txt. */
 export const TAKE_FINGERPRINTS: Task<FingerprintsInput, readonly string[]> = {
   name: 'take fingerprints',
-  check: (output) => (isTexts(output, FINGERPRINTS_MAX) ? output : null),
+  output: listOf(SHORT_TEXT, FINGERPRINTS_MAX),
 };

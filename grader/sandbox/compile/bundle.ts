@@ -58,7 +58,7 @@ export interface Bundle {
   /** The texts that the loop guard inserted. */
   readonly insertions: readonly Insertion[];
   /** The texts of the submission's own files. Without them, a report shows neither code nor values. */
-  readonly sources?: Readonly<Record<string, string>>;
+  readonly sources?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface BundleOptions {
