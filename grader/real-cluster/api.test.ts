@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { request } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
 import { storeModel } from '../service/model.ts';
@@ -36,7 +36,10 @@ interface Answer {
 async function send(
   method: string,
   path: string,
-  { body = '', headers = {} }: { body?: string; headers?: Readonly<Record<string, string>> } = {},
+  {
+    body = '',
+    headers = {},
+  }: { body?: string | Buffer; headers?: Readonly<Record<string, string>> } = {},
 ): Promise<Answer> {
   const sent = request({ port, method, path, headers: { host: `localhost:${port}`, ...headers } });
   sent.end(body);
@@ -86,9 +89,9 @@ describe('the HTTP interface', () => {
 
   it('sends clients to the leader', async () => {
     reply = () => ({ status: 307, leader: 's2' });
-    expect(await send('GET', '/kv/a?x')).toMatchObject({
+    expect(await send('PUT', '/kv/a?new')).toMatchObject({
       status: 307,
-      location: 'http://127.0.0.1:2/kv/a?x',
+      location: 'http://127.0.0.1:2/kv/a?new',
     });
     reply = () => ({ status: 307, leader: 's3' });
     expect((await send('GET', '/kv/a')).status).toBe(503);
@@ -102,10 +105,44 @@ describe('the HTTP interface', () => {
     ['an unknown path', 'GET', '/', {}, 404],
     ['an unknown method', 'PATCH', '/kv/a', {}, 405],
     ['a wrong escape sequence', 'GET', '/kv/%', {}, 400],
+    ['a condition on a deletion', 'DELETE', '/kv/a?was=old', {}, 400],
+    ['a condition on an append', 'POST', '/kv/a?new', {}, 400],
+    ['a misspelled condition', 'PUT', '/kv/a?wsa=old', {}, 400],
+    ['two conditions', 'PUT', '/kv/a?was=old&new', {}, 400],
+    ['a negated condition', 'PUT', '/kv/a?new=false', {}, 400],
+    ['a condition in Latin-1', 'PUT', '/kv/a?was=caf%E9', {}, 400],
+    ['a condition in a header', 'PUT', '/kv/a', { 'if-none-match': '*' }, 400],
     ['a client without a number', 'GET', '/kv/a', { 'x-client': 'me' }, 400],
     ['a request without a client', 'GET', '/kv/a', { 'x-request': '1' }, 400],
   ])('refuses %s', async (_, method, path, headers, status) => {
     expect((await send(method, path, { headers })).status).toBe(status);
+  });
+
+  it('refuses bytes that are not UTF-8, and keeps all others as they are', async () => {
+    const value = '\uFEFFa b\0\r\n\uFFFD😀';
+    await send('PUT', '/kv/text', { body: value });
+    const latin1 = await send('PUT', '/kv/text', { body: Buffer.from('café', 'latin1') });
+    expect([latin1.status, (await send('GET', '/kv/text')).body]).toEqual([400, value]);
+    const query = new URLSearchParams({ was: value });
+    expect((await send('PUT', `/kv/text?${query}`)).body).toBe(true);
+  });
+
+  it('executes few of the requests of a client that reads no answer, and the others when it reads', async () => {
+    let executed = 0;
+    reply = () => {
+      executed += 1;
+      return { status: 200, body: 'x'.repeat(1_000_000) };
+    };
+    const socket = connect(port, '127.0.0.1').pause();
+    const head = `GET /kv/a HTTP/1.1\r\nhost: localhost:${port}\r\n`;
+    socket.write(`${`${head}\r\n`.repeat(59)}${head}connection: close\r\n\r\n`);
+    await expect.poll(() => executed).toBeGreaterThan(0);
+    await send('GET', '/status');
+    // The system's buffers hold a few answers.
+    expect(executed).toBeLessThan(30);
+    await once(socket.resume(), 'close');
+    expect(executed).toBe(60);
+    reply = execute;
   });
 
   it('survives a client that hangs up', async () => {

@@ -1,4 +1,6 @@
 /** The HTTP interface of a real server: a key-value store, for `curl` and for programs. */
+import { isUtf8 } from 'node:buffer';
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../../skeleton/contract/service.ts';
@@ -25,12 +27,16 @@ export type Reply =
   | { readonly status: 200; readonly body: Json }
   /** Another server leads. */
   | { readonly status: 307; readonly leader: ServerId }
+  /** The name and the number are those of another operation. */
+  | { readonly status: 409; readonly body: string }
   /** The outcome of a named request is lost, and repeating the request does not help. */
   | { readonly status: 410; readonly body: string }
   /** The request was not executed, and never will be. */
   | { readonly status: 503; readonly body: string }
   /** The request may be executed now, later or never. */
-  | { readonly status: 504; readonly body: string };
+  | { readonly status: 504; readonly body: string }
+  /** There is no room for the write, and it was not executed. */
+  | { readonly status: 507; readonly body: string };
 
 /** The server behind the interface. */
 export interface ApiTarget {
@@ -46,6 +52,11 @@ const VALUE_MAX = 1_000_000;
 /** Captures the key and the query of a URL: `x` and `was=1` in `/kv/x?was=1`. */
 const KEY_URL = /^\/kv\/([^/?]+)(?:\?(.*))?$/;
 
+/** The headers with which HTTP restricts a write. To ignore one would overwrite more than the client has asked for. */
+const RESTRICTIONS = ['if-match', 'if-none-match', 'if-unmodified-since', 'content-range'];
+
+const CONDITIONS = 'Only a PUT takes a condition, and only one: ?was=<old value> or ?new.';
+const NOT_UTF8 = 'Not done: the value is not text in UTF-8. Convert it, or encode it in base64.';
 const USAGE = 'Use GET, PUT, POST or DELETE /kv/<key>, or GET /status.';
 
 export function createApi(target: ApiTarget): Server {
@@ -62,6 +73,9 @@ async function respond(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
+  // A client can send many requests on one connection without reading the answers. Each waits here until the answers
+  // before it have left, so that they do not pile up in memory.
+  if (response.socket === null) await once(response, 'socket');
   if (!isFromHere(request)) throw new HttpError(403, 'This server is only for this machine.');
   const path = request.url ?? '';
   if (path === '/status') {
@@ -95,21 +109,16 @@ function send(response: ServerResponse, status: number, body: Json): void {
 async function readRequest(request: IncomingMessage): Promise<KeyRequest> {
   const [, encodedKey, query = ''] = KEY_URL.exec(request.url ?? '') ?? [];
   if (encodedKey === undefined) throw new HttpError(404, USAGE);
-  const key = decoded(encodedKey);
-  const value = await readValue(request);
-  return { operation: operationOf(request.method, key, value, query), name: nameOf(request) };
+  const key = decoded(encodedKey, 'key');
+  const operation = operationOf(request.method, key, await readValue(request));
+  const restriction = RESTRICTIONS.find((header) => header in request.headers);
+  if (restriction !== undefined && operation.type !== 'get') {
+    throw new HttpError(400, `Not done: the header ${restriction} is not supported. ${CONDITIONS}`);
+  }
+  return { operation: withCondition(operation, query), name: nameOf(request) };
 }
 
-/**
- * Maps an HTTP method to an operation. A PUT with `?was=old` writes only if the value is `old`, and a PUT with `?new`
- * only if the key has no value. Both are a compare-and-swap.
- */
-function operationOf(
-  method: string | undefined,
-  key: string,
-  value: string,
-  query: string,
-): Operation {
+function operationOf(method: string | undefined, key: string, value: string): Operation {
   switch (method) {
     case 'GET':
       return { type: 'get', key };
@@ -117,15 +126,27 @@ function operationOf(
       return { type: 'delete', key };
     case 'POST':
       return { type: 'append', key, value };
-    case 'PUT': {
-      const conditions = new URLSearchParams(query);
-      const was = conditions.get('was');
-      if (was === null && !conditions.has('new')) return { type: 'put', key, value };
-      return { type: 'cas', key, expected: was, value };
-    }
+    case 'PUT':
+      return { type: 'put', key, value };
     default:
       throw new HttpError(405, USAGE);
   }
+}
+
+/**
+ * Applies the query of a URL. A PUT with `?was=old` writes only if the value is `old`, and a PUT with `?new` only if the
+ * key has no value. Both are a compare-and-swap. Any other query is refused, because it may be meant as a condition.
+ */
+function withCondition(operation: Operation, query: string): Operation {
+  if (query === '') return operation;
+  const was = /^was=([^&]*)$/.exec(query)?.[1];
+  const isNew = /^new(=|=1|=true)?$/.test(query);
+  if (operation.type !== 'put' || (was === undefined && !isNew)) {
+    throw new HttpError(400, `Not done: ?${query} is not supported here. ${CONDITIONS}`);
+  }
+  // In a query, a plus sign stands for a space.
+  const expected = was === undefined ? null : decoded(was.replaceAll('+', ' '), 'condition');
+  return { ...operation, type: 'cas', expected };
 }
 
 /** Reads the headers `x-client` and `x-request`. Returns `null` if the request has neither. */
@@ -148,15 +169,22 @@ function readValue(request: IncomingMessage): Promise<string> {
       if (size <= VALUE_MAX) parts.push(part);
       else reject(new HttpError(413, `The value exceeds ${VALUE_MAX} bytes.`));
     });
-    request.on('end', () => resolve(Buffer.concat(parts).toString('utf8')));
+    request.on('end', () => {
+      const bytes = Buffer.concat(parts);
+      if (isUtf8(bytes)) resolve(bytes.toString());
+      else reject(new HttpError(400, NOT_UTF8));
+    });
     request.on('error', reject);
   });
 }
 
-function decoded(encodedKey: string): string {
+function decoded(encoded: string, part: 'key' | 'condition'): string {
   try {
-    return decodeURIComponent(encodedKey);
+    return decodeURIComponent(encoded);
   } catch {
-    throw new HttpError(400, 'The key has an invalid escape sequence.');
+    throw new HttpError(
+      400,
+      `The ${part} has an escape sequence that is not UTF-8. Write % as %25.`,
+    );
   }
 }

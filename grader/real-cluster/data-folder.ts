@@ -3,22 +3,24 @@
  *
  * It has a journal for each server, such as `s1/journal`, and the file `clients` of `named-clients.ts`. These files
  * consist of records, each with a sequence number `n`. The manifest, `cluster.json`, describes the cluster, and notes
- * how far each file went at the last stop. While a cluster runs, `lock` has the id of its process. A folder that is
- * refused stays as it is.
+ * how far each file went at the last start or stop. Each file has a record before a server first runs, so a missing or
+ * empty file is always damage. A folder that is refused stays as it is.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
+import { CLAIM, FolderBusy, type FolderLock, lockFolder } from '../base/folder-lock.ts';
+import { visible } from '../run/report/visible.ts';
 import { listFolderSync } from '../sandbox/files/list-folder.ts';
 import { isPlain } from '../sim/json.ts';
 import { JOURNAL } from './journal.ts';
-import { DamagedFile, readRecords, replaceFile } from './record-file.ts';
+import { CLIENTS_FILE } from './named-clients.ts';
+import { countRecords, type RecordCounts } from './record-counts.ts';
+import { DamagedFile, draftOf, isSystemError, replaceFile, writeRecords } from './record-file.ts';
+import { upgradeFolder } from './upgrade-folder.ts';
 
 const MANIFEST = 'cluster.json';
-const LOCK = 'lock';
 const FORMAT = 'raft-lab-cluster';
-const VERSION = 1;
-/** The name of the file of `NamedClients`. */
-export const CLIENTS_FILE = 'clients';
+const VERSION = 2;
 
 /** The folder cannot be used. The message says why, and what to do. */
 export class DataFolderError extends Error {}
@@ -33,8 +35,8 @@ export interface ClusterShape {
 interface ClusterManifest extends ClusterShape {
   readonly format: typeof FORMAT;
   readonly version: number;
-  /** The `n` of each file's last record at the last stop. A file that ends earlier has lost data. */
-  readonly records: Readonly<Record<string, number>>;
+  /** The counts at the last start or stop. A file that ends earlier has lost data. */
+  readonly records: RecordCounts;
 }
 
 export interface DataFolder {
@@ -55,34 +57,47 @@ export function serversIn(path: string): number | undefined {
  *
  * @throws {@link DataFolderError}
  */
-export function openDataFolder(path: string, shape: ClusterShape): DataFolder {
-  return withFolderErrors(path, () => {
-    const manifest = readManifest(path);
-    if (manifest !== null) requireShape(path, manifest, shape);
-    fs.mkdirSync(path, { recursive: true });
-    const unlock = takeLock(path);
-    /** Checks the files with {@link countRecords}, and writes the new counts into the manifest. */
-    const noteRecords = (least: ClusterManifest['records']): ClusterManifest['records'] => {
-      const records = countRecords(path, shape, least);
-      const next: ClusterManifest = { format: FORMAT, version: VERSION, ...shape, records };
-      replaceFile(join(path, MANIFEST), `${JSON.stringify(next, null, 2)}\n`);
-      return records;
+export async function openDataFolder(path: string, shape: ClusterShape): Promise<DataFolder> {
+  // The lock writes into the folder, so a folder of other files is refused first.
+  withFolderErrors(path, () => readManifest(path));
+  const lock = await takeLock(path);
+  try {
+    const records = withFolderErrors(path, () => prepareFiles(path, shape));
+    const close = (): void => {
+      try {
+        withFolderErrors(path, () => writeManifest(path, shape, countRecords(path, records)));
+      } finally {
+        lock.release();
+      }
     };
-    try {
-      const records = noteRecords(manifest?.records ?? {});
-      const close = (): void => {
-        try {
-          withFolderErrors(path, () => noteRecords(records));
-        } finally {
-          unlock();
-        }
-      };
-      return { path, isNew: Object.values(records).every((count) => count === 0), close };
-    } catch (error) {
-      unlock();
-      throw error;
-    }
-  });
+    return { path, isNew: Object.values(records).every((count) => count === 0), close };
+  } catch (error) {
+    lock.release();
+    throw error;
+  }
+}
+
+/** Checks the files of a used folder, or creates those of a new one. Notes their counts in the manifest. */
+function prepareFiles(path: string, shape: ClusterShape): RecordCounts {
+  // The manifest comes first, and lists no file. So the next start takes over after a crash in this function.
+  const manifest = readManifest(path) ?? writeManifest(path, shape, {});
+  requireShape(path, manifest, shape);
+  const journals = Array.from({ length: shape.servers }, (_, place) => `s${place + 1}/${JOURNAL}`);
+  const names = [...journals, CLIENTS_FILE];
+  for (const name of names) {
+    const file = join(path, name);
+    const isYetToCreate = manifest.records[name] === undefined && !fs.existsSync(file);
+    if (isYetToCreate) writeRecords(file, [{ n: 0 }]);
+  }
+  const least = Object.fromEntries(names.map((name) => [name, manifest.records[name] ?? 0]));
+  if (manifest.version < VERSION) upgradeFolder(path, least);
+  return writeManifest(path, shape, countRecords(path, least)).records;
+}
+
+function writeManifest(path: string, shape: ClusterShape, records: RecordCounts): ClusterManifest {
+  const manifest: ClusterManifest = { format: FORMAT, version: VERSION, ...shape, records };
+  replaceFile(join(path, MANIFEST), `${JSON.stringify(manifest, null, 2)}\n`);
+  return manifest;
 }
 
 /** Reads a folder's manifest. Returns `null` if the folder is missing or empty, and refuses one with other files. */
@@ -94,9 +109,9 @@ function readManifest(path: string): ClusterManifest | null {
   }
   const names = listFolderSync(path);
   if (names.includes(MANIFEST)) return parseManifest(join(path, MANIFEST));
-  // A folder with only these counts as empty. A crash during the first start can leave the first two.
-  const harmless = [LOCK, `${MANIFEST}.new`, '.gitignore', '.gitkeep', 'lost+found'];
-  const other = names.find((name) => !harmless.includes(name));
+  // A folder with only these counts as empty. A crash during the first start can leave a draft and a lock.
+  const harmless = [draftOf(MANIFEST), '.gitignore', '.gitkeep', 'lost+found'];
+  const other = names.find((name) => !harmless.includes(name) && !name.startsWith(CLAIM));
   if (other === undefined) return null;
   throw new DataFolderError(
     `${path} has ${other}, but no ${MANIFEST}. Give --data a new or empty folder, or that of an earlier cluster.`,
@@ -114,13 +129,15 @@ function parseManifest(file: string): ClusterManifest {
   const { format, version = 0, servers = 0, service, records } = found ?? {};
   if (format === FORMAT && version > VERSION) {
     throw new DataFolderError(
-      `${file} has version ${version}, but this kit reads only version ${VERSION}. Update the kit.`,
+      `${file} has version ${version}, but this kit reads only versions up to ${VERSION}. Update the kit.`,
     );
   }
   const wrong = (field: string, wanted: string): DamagedFile =>
     new DamagedFile(`${file} does not describe a cluster: "${field}" must be ${wanted}`);
   if (format !== FORMAT) throw wrong('format', `"${FORMAT}"`);
-  if (version !== VERSION) throw wrong('version', `the number ${VERSION}`);
+  if (!Number.isInteger(version) || version < 1) {
+    throw wrong('version', `a number from 1 to ${VERSION}`);
+  }
   if (!Number.isInteger(servers) || servers < 1 || servers > 9) {
     throw wrong('servers', 'a number from 1 to 9');
   }
@@ -145,77 +162,35 @@ function requireShape(path: string, kept: ClusterShape, wanted: ClusterShape): v
   );
 }
 
-/**
- * Reads all files, and returns the `n` of the last record in each.
- *
- * @param least - The counts from an earlier time. A file that now ends before its count is damaged.
- */
-function countRecords(
-  path: string,
-  { servers }: ClusterShape,
-  least: ClusterManifest['records'],
-): ClusterManifest['records'] {
-  const journals = Array.from({ length: servers }, (_, place) => `s${place + 1}/${JOURNAL}`);
-  const counts = [...journals, CLIENTS_FILE].map((name): [string, number] => {
-    const file = join(path, name);
-    let count = 0;
-    readRecords<{ readonly n: number }>(file, ({ n }) => {
-      count = n;
-    });
-    if (count >= (least[name] ?? 0)) return [name, count];
-    throw new DamagedFile(`${file} ${fs.existsSync(file) ? 'has lost records' : 'is missing'}`);
-  });
-  return Object.fromEntries(counts);
-}
-
-/** Takes the lock, also from a process that has ended. Returns a function that releases it. */
-function takeLock(path: string): () => void {
-  const file = join(path, LOCK);
-  const busy = (owner: string): DataFolderError =>
-    new DataFolderError(
-      `${path} is in use by ${owner}. Stop that cluster first. If none is running, delete ${file}.`,
-    );
-  if (fs.existsSync(file)) {
-    const owner = Number(fs.readFileSync(file, 'utf8'));
-    // The file is still empty if its owner has just created it.
-    const hasProcessId = owner > 0;
-    if (!hasProcessId) throw busy('another process');
-    if (isRunning(owner)) throw busy(`process ${owner}`);
-    fs.rmSync(file, { force: true });
-  }
+async function takeLock(path: string): Promise<FolderLock> {
   try {
-    // `wx` fails if the file exists, so only one of two processes gets the lock.
-    fs.writeFileSync(file, `${process.pid}\n`, { flag: 'wx' });
+    return await lockFolder(path);
   } catch (error) {
-    throw codeOf(error) === 'EEXIST' ? busy('another process') : error;
-  }
-  return () => fs.rmSync(file, { force: true });
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    // Signal 0 only tests whether the process exists. `EPERM` means that it belongs to another user.
-    return process.kill(pid, 0);
-  } catch (error) {
-    return codeOf(error) === 'EPERM';
+    throw asFolderError(path, error);
   }
 }
 
-/** Turns damage, and errors of the file system, into a {@link DataFolderError}. */
 function withFolderErrors<T>(path: string, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    if (error instanceof DamagedFile) {
-      throw new DataFolderError(
-        `${error.message}. Nothing was changed. Restore all of ${path} from a copy, or use another folder.`,
-      );
-    }
-    if (!(error instanceof Error) || codeOf(error) === undefined) throw error;
-    throw new DataFolderError(`${path} cannot be used: ${error.message}. Use another folder.`);
+    throw asFolderError(path, error);
   }
 }
 
-function codeOf(error: unknown): string | undefined {
-  return (error as NodeJS.ErrnoException).code;
+/** Turns damage, a busy folder, and errors of the file system into a {@link DataFolderError}. */
+function asFolderError(path: string, error: unknown): unknown {
+  if (error instanceof DamagedFile) {
+    return new DataFolderError(
+      `${error.message}. Nothing was changed. Restore all of ${path} from a copy, or use another folder.`,
+    );
+  }
+  if (error instanceof FolderBusy) {
+    const owner = visible(error.owner);
+    return new DataFolderError(`${path} is in use by ${owner}. Stop that cluster first.`);
+  }
+  if (!isSystemError(error)) return error;
+  return new DataFolderError(
+    `${path} cannot be used: ${error.message}. Repair that, or use another folder.`,
+  );
 }

@@ -20,13 +20,18 @@ function start(first: Partial<RaftStatus> = {}, readsSkipLog = false) {
   const clients: ManualClient[] = [];
   const gateway = new Gateway({
     readsSkipLog,
+    limit: {
+      size: { bytesAtMost: 0, measure: () => 0, measuredIndex: 0, lastIndex: 0 },
+      bytesMax: 100_000_000,
+      offerEvery: 1,
+    },
     status: () => status,
     open() {
       const client = new ManualClient();
       clients.push(client);
       return client;
     },
-    askNamed: async ({ client }) => ({ status: 200, body: client }),
+    askNamed: async ({ name }) => ({ status: 200, body: name.client }),
   });
   const change = (changes: Partial<RaftStatus>): void => {
     status = { ...status, ...changes };
@@ -67,6 +72,21 @@ describe('a gateway', () => {
       expect(clients).toMatchObject([{ isClosed: true }, { isClosed: true }]);
     },
   );
+
+  it('holds back writes that would be too much at once, and redirects them if it is deposed', async () => {
+    const { ask, change, clients } = start();
+    const large: Operation = { ...put, value: 'x'.repeat(5_000_000) };
+    const [, second] = [ask(large), ask(large)];
+    change({ role: 'follower', leaderId: 's2' });
+    expect([await second, clients.length]).toEqual([{ status: 307, leader: 's2' }, 1]);
+  });
+
+  it('never says 503 to a named write, whose earlier attempt may still be executed', async () => {
+    const { gateway } = start({ role: 'candidate', leaderId: null });
+    const reply = gateway.ask({ operation: put, name: { client: 'me', request: 1 } });
+    vi.runAllTimers();
+    expect(await reply).toMatchObject({ status: 504 });
+  });
 
   it('passes a named write on', async () => {
     const name = { client: 'me', request: 1 };

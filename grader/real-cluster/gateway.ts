@@ -4,21 +4,26 @@
  *
  * The leader executes a request through a client: the service's own `Client` code, which runs in this process, and
  * talks to the service like any other client. A named write, with the headers `x-client` and `x-request`, goes to
- * `NamedClients` instead, which recognizes repeated requests.
+ * `NamedClients` instead, which recognizes repeated requests. Each write first passes the `WriteQueue`, which keeps
+ * the store within its limit.
  */
+import type { Json } from '../../skeleton/contract/index.ts';
 import type { Operation, RaftStatus } from '../../skeleton/contract/service.ts';
-import type { KeyRequest, Reply, RequestName } from './api.ts';
+import type { KeyRequest, Reply } from './api.ts';
+import type { NamedWrite } from './named-clients.ts';
 import type { RealClient } from './real-clients.ts';
+import { type StoreLimit, type WaitingWrite, WriteQueue } from './write-queue.ts';
 
 /** The parts of a server that a gateway needs. */
 export interface GatewayServer {
   /** True if reads never enter the log. A read that times out is then certain not to be executed later. */
   readonly readsSkipLog: boolean;
+  readonly limit: StoreLimit;
   status(): RaftStatus;
   /** Starts a client in this process. */
   open(): RealClient;
   /** Passes a request on to `NamedClients`. */
-  askNamed(name: RequestName, operation: Operation): Promise<Reply>;
+  askNamed(write: NamedWrite): Promise<Reply>;
 }
 
 /** The request timeout, in milliseconds. An election takes only a fraction of this time. */
@@ -41,6 +46,7 @@ interface IdleClient {
 
 export class Gateway {
   readonly #server: GatewayServer;
+  readonly #writes: WriteQueue;
   /** The requests that wait until a leader is known. */
   readonly #waiting = new Set<() => void>();
   /** Clients are reused, because each new one needs a session. The most recently used one comes last. */
@@ -48,25 +54,48 @@ export class Gateway {
 
   constructor(server: GatewayServer) {
     this.#server = server;
+    this.#writes = new WriteQueue(server.limit, {
+      currentTerm: () => server.status().currentTerm,
+      call: (operation) => this.#call(operation, ANSWER_MAX_MS),
+    });
   }
 
   /** Answers a request, at the latest after {@link ANSWER_MAX_MS}. */
-  ask(request: KeyRequest): Promise<Reply> {
+  ask({ operation, name }: KeyRequest): Promise<Reply> {
     return new Promise((resolve) => {
-      // Cleans up after a timeout, and returns the reply for it. `begin` replaces it once the request is being
-      // executed.
-      let giveUp = (): Reply => {
-        this.#waiting.delete(begin);
-        return NOT_DONE;
-      };
-      const timer = setTimeout(() => resolve(giveUp()), ANSWER_MAX_MS);
+      const deadline = performance.now() + ANSWER_MAX_MS;
+      // Repeating a read does no harm, so even a named read uses an ordinary client.
+      const named = name === null || operation.type === 'get' ? null : { name, operation };
+      // An earlier attempt of a named write may still be executed, even if this one never starts.
+      let failure = named === null ? NOT_DONE : UNKNOWN;
+
+      const timer = setTimeout(() => answer(failure), ANSWER_MAX_MS);
       const answer = (reply: Reply): void => {
         clearTimeout(timer);
+        this.#waiting.delete(begin);
+        this.#writes.remove(write);
         resolve(reply);
       };
+      /** Executes or refuses the request. Returns false if it may still be executed later. */
+      const start = async (refusal: Reply | null): Promise<boolean> => {
+        if (named !== null) {
+          answer(await this.#server.askNamed({ ...named, refusal }));
+          return true;
+        }
+        if (refusal !== null) {
+          answer(refusal);
+          return true;
+        }
+        if (operation.type !== 'get' || !this.#server.readsSkipLog) failure = UNKNOWN;
+        const output = await this.#call(operation, deadline - performance.now());
+        answer(output === undefined ? failure : { status: 200, body: output });
+        return output !== undefined;
+      };
+      const write: WaitingWrite = { operation, start, retry: () => begin() };
       const begin = (): void => {
         const { role, leaderId } = this.#server.status();
-        if (role === 'leader') giveUp = this.#execute(request, answer);
+        if (role === 'leader' && operation.type === 'get') void start(null);
+        else if (role === 'leader') this.#writes.add(write);
         else if (leaderId === null) this.#waiting.add(begin);
         else answer({ status: 307, leader: leaderId });
       };
@@ -76,39 +105,22 @@ export class Gateway {
 
   /** Tries the waiting requests again, as a leader may now be known. Must be called after each step of the Raft. */
   wake(): void {
+    if (this.#server.status().role !== 'leader') this.#writes.handBack();
     if (this.#waiting.size === 0) return;
     const waiting = [...this.#waiting];
     this.#waiting.clear();
     for (const begin of waiting) begin();
   }
 
-  /**
-   * Starts a request on the leader, and calls `answer` with its reply. Returns the function to call after a timeout,
-   * which abandons the request, and returns the reply to send instead.
-   */
-  #execute({ operation, name }: KeyRequest, answer: (reply: Reply) => void): () => Reply {
-    // Repeating a read does no harm, so even a named read uses an ordinary client.
-    const isRead = operation.type === 'get';
-    const failure = isRead && this.#server.readsSkipLog ? NOT_DONE : UNKNOWN;
-    if (name !== null && !isRead) {
-      void this.#server.askNamed(name, operation).then(answer);
-      return () => failure;
-    }
+  /** Executes an operation. Returns `undefined` if the client has given up, or the time has run out. */
+  async #call(operation: Operation, timeoutMs: number): Promise<Json | undefined> {
     const client = this.#takeClient();
-    void client.call(operation).then((output) => {
-      // There is no output if the client has given up, or was closed.
-      if (output === undefined) {
-        client.close();
-        answer(failure);
-        return;
-      }
-      this.#idle.push({ client, since: performance.now(), commitIndex: this.#commitIndex });
-      answer({ status: 200, body: output });
-    });
-    return () => {
-      client.close();
-      return failure;
-    };
+    const timer = setTimeout(() => client.close(), timeoutMs);
+    const output = await client.call(operation);
+    clearTimeout(timer);
+    if (output === undefined) client.close();
+    else this.#idle.push({ client, since: performance.now(), commitIndex: this.#commitIndex });
+    return output;
   }
 
   /** Returns the most recently used idle client, or a new one if the service may have evicted its session. */

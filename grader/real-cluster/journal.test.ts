@@ -104,6 +104,21 @@ describe('a journal', () => {
     }
   });
 
+  it('reads one record at a time, and finds a record far behind a damaged one', () => {
+    const large = [1, 2, 3].map((term) => ({
+      ...emptyDisk,
+      log: [entry(term, 'x'.repeat(100_000))],
+    }));
+    const content = written(large).at(-1) ?? expect.fail();
+    const folder = newFolder(content);
+    const [readWhole, read] = [vi.spyOn(fs, 'readFileSync'), vi.spyOn(fs, 'readSync')];
+    expect(new Journal(folder).state).toEqual(large[2]);
+    expect(readWhole).not.toHaveBeenCalled();
+    expect(Math.max(...read.mock.results.map(({ value }) => value))).toBeLessThan(101_000);
+    content.writeUInt8(0, 20);
+    expect(() => new Journal(newFolder(content))).toThrow('is damaged after byte 0');
+  });
+
   it('grows in steps, and keeps records of any size', () => {
     const folder = newFolder();
     const journal = new Journal(folder);

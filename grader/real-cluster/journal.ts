@@ -17,7 +17,7 @@ export const JOURNAL = 'journal';
 const SPARE_BYTES = 65_536;
 
 interface JournalRecord extends StateText<PersistentState> {
-  /** The sequence number of the `persist`, starting at 1. */
+  /** The sequence number of the `persist`, starting at 1. A new file has a record 0, without a state. */
   readonly n: number;
 }
 
@@ -27,19 +27,24 @@ export class Journal {
   /** The number of states that were written since the server's first start. */
   persists = 0;
   readonly #file: RecordFile<JournalRecord>;
-  /** The size of the last snapshot that this process wrote, minus the size of all records since, in bytes. */
-  #snapshotSurplus = 0;
+  /** The size of the record with the last snapshot that this process wrote, in bytes. */
+  #snapshotBytes = 0;
 
   constructor(folder: string) {
     this.#file = new RecordFile(join(folder, JOURNAL), ({ n, ...changes }) => {
-      this.state = stateOfText(this.state, changes);
+      if (n > 0) this.state = stateOfText(this.state, changes);
       this.persists = n;
     });
   }
 
+  /** The size of the file, without its spare zeros. */
+  get bytes(): number {
+    return this.#file.bytes;
+  }
+
   /** True if the records since the last snapshot take at least as much space as it does. A new one then pays off. */
   get hasOutgrownSnapshot(): boolean {
-    return this.#snapshotSurplus <= 0;
+    return this.bytes >= 2 * this.#snapshotBytes;
   }
 
   /** Writes a state. It survives a power failure only after {@link sync}. */
@@ -50,8 +55,12 @@ export class Journal {
     const record = { n: this.persists + 1, ...textOfState(previous, state) };
     // The previous record must be on the disk first. Otherwise a power failure could keep this one, and lose that one.
     this.sync();
-    if (isNewFile) this.#snapshotSurplus = this.#file.replace([record]);
-    else this.#snapshotSurplus -= this.#file.append(record, SPARE_BYTES);
+    if (isNewFile) {
+      this.#file.replace([record]);
+      this.#snapshotBytes = this.bytes;
+    } else {
+      this.#file.append(record, SPARE_BYTES);
+    }
     this.state = state;
     this.persists += 1;
   }

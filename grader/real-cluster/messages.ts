@@ -1,10 +1,11 @@
 /** The messages between the process of a real server and its parent, which has started it. */
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import type { Operation, Packet, ServiceLimits } from '../../skeleton/contract/service.ts';
+import type { Packet, ServiceLimits } from '../../skeleton/contract/service.ts';
 import type { CompiledCode } from '../sandbox/compiled-code.ts';
 import type { RunInfo } from '../trace/event.ts';
 import type { EventLine } from '../trace/lines.ts';
-import type { Reply, RequestName } from './api.ts';
+import type { Reply } from './api.ts';
+import type { NamedWrite } from './named-clients.ts';
 import type { ServiceChoice } from './service-choice.ts';
 
 /** The name of the parent process. The ids of its clients begin with `c/`, so packets for them are routed to it. */
@@ -14,6 +15,11 @@ export const PARENT = 'c';
 export interface Ports {
   readonly raft: number;
   readonly http: number;
+}
+
+export interface ClusterLimits extends ServiceLimits {
+  /** The size of the store as JSON, past which a write is refused. */
+  readonly storeBytes: number;
 }
 
 /** The argument of the server's program, as JSON. */
@@ -28,7 +34,7 @@ export interface ServerOptions {
   readonly recording: string;
   /** The cluster's secret. A server closes TCP connections that lack it. */
   readonly token: string;
-  readonly limits: ServiceLimits;
+  readonly limits: ClusterLimits;
   readonly hasSnapshots: boolean;
   /** True if the server sends its steps to the parent, for the page that shows the cluster. */
   readonly reports: boolean;
@@ -55,8 +61,8 @@ export type ServerMessage =
   /** A packet for a client of the parent. */
   | { readonly packet: Packet }
   /** An HTTP request with `x-client`, which the parent executes (`named-clients.ts`). The reply has the same ticket. */
-  | { readonly ticket: number; readonly name: RequestName; readonly operation: Operation }
-  /** A handler of the Raft or of `kv.ts` failed, and the server is exiting. The text describes the error. */
+  | { readonly ticket: number; readonly write: NamedWrite }
+  /** A handler of the Raft or of `kv.ts` failed, or the disk did, and the server is exiting. The text describes the error. */
   | { readonly problem: string; readonly inService: boolean };
 
 export type ParentMessage =

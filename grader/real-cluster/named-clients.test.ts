@@ -1,13 +1,14 @@
+import fs from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as settled } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
 import { temporaryFolder } from '../grade/process/cleanup.ts';
 import type { Reply } from './api.ts';
 import { ManualClient } from './client.test-helper.ts';
-import { NamedClients } from './named-clients.ts';
+import { NamedClients, type NamedWrite } from './named-clients.ts';
 
-/** Named clients with room for two. */
+/** Named clients with room for two clients and three names. */
 function start(file: string | null = null) {
   const clients: ManualClient[] = [];
   const open = (): ManualClient => {
@@ -15,9 +16,11 @@ function start(file: string | null = null) {
     clients.push(client);
     return client;
   };
-  const named = new NamedClients({ open, clientsMax: 2, file });
-  const ask = (client: string, request: number): Promise<Reply> =>
-    named.ask({ client, request }, { type: 'append', key: 'x', value: 'a' }, 's1');
+  const named = new NamedClients({ open, clientsMax: 2, namesMax: 3, file });
+  const ask = (client: string, request: number, more: Partial<NamedWrite> = {}): Promise<Reply> => {
+    const operation = { type: 'append', key: 'x', value: 'a' } as const;
+    return named.ask({ name: { client, request }, operation, refusal: null, ...more }, 's1');
+  };
   const end = async (output: Json | undefined): Promise<void> => {
     await settled();
     clients.at(-1)?.end(output);
@@ -25,6 +28,8 @@ function start(file: string | null = null) {
   };
   return { named, ask, end, calls: () => clients.flatMap(({ calls }) => calls).length };
 }
+
+afterEach(() => vi.restoreAllMocks());
 
 const done = (body: Json): Reply => ({ status: 200, body });
 const gone = { status: 410 };
@@ -64,6 +69,53 @@ describe('a named request', () => {
     expect([await ask('me', 1), await ask('other', 1)]).toMatchObject([gone, done(7)]);
     expect(calls()).toBe(3);
     expect((await Promise.all([ask('me', 2), end(8)]))[0]).toEqual(done(8));
+  });
+
+  it('gets its first reply although the store is full, but a new one is refused', async () => {
+    const { ask, end, calls } = start();
+    const refusal: Reply = { status: 507, body: 'full' };
+    await Promise.all([ask('me', 1), end(7)]);
+    expect(await ask('me', 2, { refusal })).toEqual(refusal);
+    expect(await ask('me', 1, { refusal })).toEqual(done(7));
+    expect(calls()).toBe(1);
+  });
+
+  it('is not acknowledged if its number belongs to another operation', async () => {
+    const { ask, end } = start();
+    await Promise.all([ask('me', 1), end(7)]);
+    const operation = { type: 'put', key: 'y', value: 'b' } as const;
+    expect(await ask('me', 1, { operation })).toMatchObject({ status: 409 });
+  });
+
+  it('is refused with a new name once there are too many', async () => {
+    const { ask, end, calls } = start();
+    for (const name of ['a', 'b', 'c']) await Promise.all([ask(name, 1), end(7)]);
+    expect(await ask('d', 1)).toMatchObject({ status: 507 });
+    expect(calls()).toBe(3);
+    expect((await Promise.all([ask('a', 2), end(8)]))[0]).toEqual(done(8));
+  });
+
+  it('is refused while the disk is full', async () => {
+    const { named, ask, end, calls } = start(join(temporaryFolder(), 'clients'));
+    vi.spyOn(fs, 'writeSync').mockImplementationOnce(() => {
+      throw Object.assign(new Error('ENOSPC'), { syscall: 'write' });
+    });
+    expect([await ask('me', 1), calls()]).toMatchObject([{ status: 507 }, 0]);
+    expect((await Promise.all([ask('me', 1), end(7)]))[0]).toEqual(done(7));
+    named.close();
+  });
+
+  it('does not grow the file, however long its name is', async () => {
+    vi.spyOn(fs, 'fdatasyncSync').mockReturnValue();
+    const file = join(temporaryFolder(), 'clients');
+    const [before, name] = [start(file), 'x'.repeat(2000)];
+    await Promise.all([before.ask('early', 1), before.end(0)]);
+    for (let n = 1; n <= 1000; n++) await Promise.all([before.ask(name, n), before.end(n)]);
+    before.named.close();
+    expect(fs.statSync(file).size).toBeLessThan(70_000);
+    const { named, ask } = start(file);
+    expect([await ask('early', 1), await ask(name, 1000)]).toEqual([done(0), done(1000)]);
+    named.close();
   });
 
   it('is not called again after a new start of the cluster', async () => {

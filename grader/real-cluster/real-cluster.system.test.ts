@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
@@ -10,6 +10,7 @@ import { testedRaft } from '../mutants/tested-rafts.ts';
 import { replay } from '../run/replay.ts';
 import { type Bundle, bundle } from '../sandbox/compile/bundle.ts';
 import { load } from '../sandbox/load/load.ts';
+import { LONG_MS } from '../testing/exam.test-helper.ts';
 import { readTrace, traceText } from '../trace/file.ts';
 import type { RealClient } from './real-clients.ts';
 import { RealCluster, type RealClusterOptions } from './real-cluster.ts';
@@ -40,6 +41,18 @@ async function append(cluster: RealCluster, name: string, request: number): Prom
     } catch {
       // The server or its leader is down.
     }
+  }
+}
+
+/** Repeats a request that may safely be repeated, until its answer is final. */
+async function ask(
+  cluster: RealCluster,
+  ...[method, key, body]: [string, string, string?]
+): Promise<Response> {
+  for (;;) {
+    const url = `${cluster.addressOf('s1')}/kv/${key}`;
+    const answer = await fetch(url, { method, body: body ?? null });
+    if (answer.status !== 503 && answer.status !== 504) return answer;
   }
 }
 
@@ -119,11 +132,39 @@ describe('a cluster of real servers', () => {
     expect(await append(second, 'evicted', 1)).toBe('gone');
     expect(await append(second, 'c', 1)).toBe(3);
     expect(await append(second, 'evicted', 2)).toBe(4);
-    const status = await fetch(`${second.addressOf('s1')}/status`);
-    expect(await status.json()).toMatchObject({
+    const status = async (): Promise<unknown> =>
+      (await fetch(`${second.addressOf('s1')}/status`)).json();
+    await expect.poll(status, { timeout: LONG_MS }).toMatchObject({
       keys: 1,
       firstIndex: expect.toSatisfy((index) => index > 1),
     });
+    await second.stop();
+  });
+
+  it('keeps each acknowledged write up to the limit, and shrinks its journals with the store', async () => {
+    const code = await bundle('reference');
+    const disks = mkdtempSync(join(root, 'disks-'));
+    const options = { disks, isPipelined: true, limits: { storeBytes: 5_500_000 } };
+    const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
+    const valueAt = (key: string): string => key.repeat(1_000_000);
+    const first = await open(code, options);
+    const writes = await Promise.all(keys.map((key) => ask(first, 'PUT', key, valueAt(key))));
+    const kept = keys.filter((_, at) => writes[at]?.status === 200);
+    expect(writes.map(({ status }) => status).sort()).toEqual([200, 200, 200, 200, 200, 507, 507]);
+    await first.stop();
+
+    const second = await open(code, options);
+    expect((await ask(second, 'PUT', 'h', valueAt('h'))).status).toBe(507);
+    for (const key of keys) {
+      const value: unknown = await (await ask(second, 'GET', key)).json();
+      expect(value === (kept.includes(key) ? valueAt(key) : null), key).toBe(true);
+    }
+    for (const key of kept) expect((await ask(second, 'PUT', key, valueAt('x'))).status).toBe(200);
+    for (const key of kept) expect((await ask(second, 'DELETE', key)).status).toBe(200);
+    const largestJournal = (): number =>
+      Math.max(...second.run.servers.map((id) => statSync(join(disks, id, 'journal')).size));
+    await expect.poll(largestJournal, { timeout: LONG_MS }).toBeLessThan(4_100_000);
+    expect((await ask(second, 'PUT', 'h', valueAt('h'))).status).toBe(200);
     await second.stop();
   });
 });

@@ -4,22 +4,23 @@
  * This class lives in their parent process. It starts, kills, pauses and partitions the servers, and runs clients of
  * its own. The servers talk to each other over TCP, and to the parent with the messages of `messages.ts`.
  */
-import { type ChildProcess, fork } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import type { Packet, ServiceLimits } from '../../skeleton/contract/service.ts';
+import type { Packet, RaftStatus } from '../../skeleton/contract/service.ts';
+import { start } from '../grade/process/cleanup.ts';
 import { newToken } from '../grade/process/frames.ts';
 import { cannotStart, Startup } from '../grade/process/startup.ts';
 import type { CompiledCode } from '../sandbox/compiled-code.ts';
 import { PIPELINED_CLUSTER } from '../trace/disks.ts';
 import type { Link, RunInfo, WorldChange } from '../trace/event.ts';
-import { CLIENTS_FILE } from './data-folder.ts';
 import { LiveRun } from './live-run.ts';
 import {
   addressOf,
+  type ClusterLimits,
   PARENT,
   type ParentMessage,
   type Ports,
@@ -27,7 +28,7 @@ import {
   type ServerMessage,
   type ServerOptions,
 } from './messages.ts';
-import { NamedClients } from './named-clients.ts';
+import { CLIENTS_FILE, NamedClients } from './named-clients.ts';
 import { homeOf, type RealClient, RealClients } from './real-clients.ts';
 import { SLOWNESS } from './real-timer.ts';
 import type { RealRun, RecordedChange } from './recorded-run.ts';
@@ -50,7 +51,7 @@ export interface RealClusterOptions {
   readonly program: string;
   /** False for a Raft without snapshots. */
   readonly hasSnapshots: boolean;
-  readonly limits?: Partial<ServiceLimits>;
+  readonly limits?: Partial<ClusterLimits>;
   /** The HTTP port of the first server. The others use the following ports. By default, any free ports are used. */
   readonly port?: number | undefined;
   /** The servers report their steps, see {@link RealCluster.live}. */
@@ -69,9 +70,10 @@ const STATUS_MS = 500;
 /** A server that has not read this many packets loses further ones. Clients repeat their requests to a paused server. */
 const UNREAD_MAX = 100;
 
-/** The default limits of the service: its sessions, and the log entries between two snapshots. */
-const SESSIONS_MAX = 10_000;
-const SNAPSHOT_EVERY = 2000;
+/** The default limits: of the service's sessions, of the log entries between two snapshots, and of the store. */
+const LIMITS: ClusterLimits = { sessions: 10_000, logEntries: 2000, storeBytes: 100_000_000 };
+/** The number of different `x-client` that a cluster can remember. */
+const NAMES_MAX = 100_000;
 const CODE_FILE = 'code.json';
 /** The `n` of an event until `LiveRun` numbers it. */
 const UNNUMBERED = 0;
@@ -88,7 +90,7 @@ export class RealCluster {
   /** The first failure of a handler of the service or of a client, in words. */
   serviceFailure: string | null = null;
   readonly #options: RealClusterOptions;
-  readonly #limits: ServiceLimits;
+  readonly #limits: ClusterLimits;
   /** The clients in this process. No partition affects them. */
   readonly #clients: RealClients;
   readonly #named: NamedClients;
@@ -108,7 +110,7 @@ export class RealCluster {
     const scenario = options.isPipelined ? PIPELINED_CLUSTER : 'cluster';
     this.run = { scenario, seed, attempt: 1, servers, puppets: [], initial: servers };
     this.live = new LiveRun(this.run, SLOWNESS);
-    this.#limits = { sessions: SESSIONS_MAX, logEntries: SNAPSHOT_EVERY, ...options.limits };
+    this.#limits = { ...LIMITS, ...options.limits };
     this.#clients = new RealClients({
       home: PARENT,
       servers,
@@ -123,6 +125,7 @@ export class RealCluster {
     this.#named = new NamedClients({
       open: (leader) => this.#clients.open(leader),
       clientsMax: this.#limits.sessions,
+      namesMax: NAMES_MAX,
       file: options.disks === undefined ? null : join(options.disks, CLIENTS_FILE),
     });
   }
@@ -153,21 +156,22 @@ export class RealCluster {
     return this.#clients.open();
   }
 
-  /** Returns a server that claims to be the leader, or `undefined` if there is none. */
+  /** Returns the server that claims to lead the latest term, or `undefined` if none claims to lead. */
   async leader(): Promise<ServerId | undefined> {
-    const roles = await Promise.all(
-      this.run.servers.map(async (server) => {
-        try {
-          const answer = await fetch(`${this.addressOf(server)}/status`, {
-            signal: AbortSignal.timeout(STATUS_MS),
-          });
-          return ((await answer.json()) as { readonly role: string }).role;
-        } catch {
-          return 'down';
-        }
-      }),
-    );
-    return this.run.servers[roles.indexOf('leader')];
+    const termLedBy = async (server: ServerId): Promise<number> => {
+      try {
+        const answer = await fetch(`${this.addressOf(server)}/status`, {
+          signal: AbortSignal.timeout(STATUS_MS),
+        });
+        const { role, currentTerm } = (await answer.json()) as RaftStatus;
+        return role === 'leader' ? currentTerm : 0;
+      } catch {
+        return 0;
+      }
+    };
+    const terms = await Promise.all(this.run.servers.map(termLedBy));
+    const latest = Math.max(...terms);
+    return latest === 0 ? undefined : this.run.servers[terms.indexOf(latest)];
   }
 
   /** The server's process ID; `undefined` while the server is down. */
@@ -188,10 +192,13 @@ export class RealCluster {
    */
   async #spawn(server: ServerId): Promise<string | null> {
     const { program, showsOutput = false } = this.#options;
-    const child = fork(program, [JSON.stringify(this.#serverOptions(server))], {
-      execArgv: [],
-      stdio: ['ignore', showsOutput ? 'inherit' : 'ignore', 'pipe', 'ipc'],
-    });
+    const args = [program, JSON.stringify(this.#serverOptions(server))];
+    // `start` kills the server if this process dies. A busy or paused server would otherwise live on, and could write
+    // to a journal that the next cluster has opened.
+    const child = start(
+      { command: process.execPath, args, env: process.env },
+      { stdio: ['ignore', showsOutput ? 'inherit' : 'ignore', 'pipe', 'ipc'] },
+    );
     this.#processes.set(server, child);
     // The reason for `onEnd`, unless the server reports another one before it exits.
     let problem = 'its process was killed';
@@ -227,8 +234,8 @@ export class RealCluster {
     } else if ('packet' in message) {
       this.#clients.deliver(message.packet);
     } else if ('ticket' in message) {
-      const { ticket, name, operation } = message;
-      void this.#named.ask(name, operation, server).then((reply) => tell(child, { ticket, reply }));
+      const { ticket, write } = message;
+      void this.#named.ask(write, server).then((reply) => tell(child, { ticket, reply }));
     } else if ('problem' in message) {
       if (message.inService) this.serviceFailure ??= message.problem;
       this.live.add({ kind: 'world', n: UNNUMBERED, at: clock(), text: message.problem });

@@ -7,6 +7,7 @@ import { verdictOfError } from '../run/verdict-of-error.ts';
 import { BadStep, HandlerThrew } from '../sim/fault.ts';
 import { loadRaft } from '../worker/load-raft.ts';
 import type { ParentMessage, ServerCode, ServerMessage, ServerOptions } from './messages.ts';
+import { isSystemError } from './record-file.ts';
 import { ServerParts } from './server-parts.ts';
 import { type ChosenService, failureOf, type ServiceChoice } from './service-choice.ts';
 
@@ -19,7 +20,7 @@ export async function serve(loadChoice: (choice: ServiceChoice) => ChosenService
   const service = loadChoice(code.service);
   process.on('uncaughtException', (error) => endWith(error, subject, service));
   process.on('disconnect', () => process.exit());
-  process.on('SIGINT', () => {}); // Ctrl-C reaches all processes in a terminal. The parent handles it.
+  process.on('SIGINT', () => {}); // On Windows, Ctrl-C reaches the servers too. The parent handles it.
 
   const server = new ServerParts(options, { subject, service, sendToParent });
   process.on('message', (message: ParentMessage) => server.hear(message));
@@ -28,8 +29,13 @@ export async function serve(loadChoice: (choice: ServiceChoice) => ChosenService
   sendToParent({ ports: { raft, http } });
 }
 
-/** Reports an error in a handler. Other errors are bugs in the kit, and end the process with a stack trace. */
+/** Reports an error in a handler or of the disk. Other errors are bugs in the kit, and end the process with a stack trace. */
 function endWith(error: unknown, raft: Subject, service: ChosenService): void {
+  if (isSystemError(error)) {
+    const problem = `the system refuses its work (${error.message})`;
+    sendToParent({ problem, inService: false }, () => process.exit(1));
+    return;
+  }
   const isFromHandler = error instanceof HandlerThrew || error instanceof BadStep;
   // The name of a handler of `kv.ts` begins with `service.` or `client.`.
   const inService = isFromHandler && /^(service|client)\./.test(error.handler);

@@ -1,14 +1,17 @@
 /** The server for the page that shows a running cluster. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import type { Operation } from '../../../skeleton/contract/service.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { HttpError } from '../../real-cluster/http-error.ts';
-import type { RealClient } from '../../real-cluster/real-clients.ts';
 import type { RealCluster } from '../../real-cluster/real-cluster.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
-import { answer, bodyOf, openStream, startPageServer, unescaped } from '../servers/page-server.ts';
+import { answer, bodyOf, openStream, startPageServer } from '../servers/page-server.ts';
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
 const ANSWER_MAX_MS = 10_000;
+/** The pause between two searches for the leader, in milliseconds. */
+const POLL_MS = 100;
+const NO_ANSWER = 'No answer. Is there a leader with a majority?';
 /** The bytes of events that a slow page may leave unread before it is disconnected. */
 const UNREAD_MAX = 10_000_000;
 
@@ -21,8 +24,6 @@ export function startClusterPage(
   cluster: RealCluster,
   act: (command: string) => Promise<unknown>,
 ): Promise<Server> {
-  /** The clients without an open operation. They are reused, because a new one needs a log entry for its session. */
-  const idle: RealClient[] = [];
   const anyFreePort = 0;
   return startPageServer(anyFreePort, async (request, response) => {
     switch (`${request.method} ${request.url}`) {
@@ -37,7 +38,7 @@ export function startClusterPage(
         answer(response, 200, 'text/plain', '');
         break;
       default:
-        answer(response, 200, 'application/json', await askStore(cluster, request, idle));
+        answer(response, 200, 'application/json', await askStore(cluster, request));
     }
   });
 }
@@ -57,32 +58,28 @@ function sendEvents({ live }: RealCluster, response: ServerResponse): void {
   response.on('close', stopWatching);
 }
 
-/** Writes or reads a key, and returns the answer as JSON. */
-async function askStore(
-  cluster: RealCluster,
-  request: IncomingMessage,
-  idle: RealClient[],
-): Promise<string> {
-  const operation = await operationOf(request);
-  const client = idle.pop() ?? cluster.openClient();
-  // Closing the client ends its call without an answer.
-  const timer = setTimeout(() => client.close(), ANSWER_MAX_MS);
-  const found = await client.call(operation);
-  clearTimeout(timer);
-  if (found === undefined) {
-    client.close();
-    throw new HttpError(504, 'No answer. Is there a leader with a majority?');
-  }
-  idle.push(client);
-  return JSON.stringify(found);
+/** Passes a request for a key on to the leader's HTTP interface, and returns its answer as JSON. */
+async function askStore(cluster: RealCluster, request: IncomingMessage): Promise<string> {
+  const { method = '', url = '' } = request;
+  if (!url.startsWith('/kv/')) throw new HttpError(404, 'There is no such page.');
+  if (method !== 'GET' && method !== 'PUT') throw new HttpError(405, 'Use GET or PUT.');
+  const body = method === 'PUT' ? await bodyOf(request) : null;
+  const leader = await waitForLeader(cluster);
+  const signal = AbortSignal.timeout(ANSWER_MAX_MS);
+  const reply = await fetch(`${cluster.addressOf(leader)}${url}`, { method, body, signal }).catch(
+    () => null,
+  );
+  if (reply === null || reply.status === 504) throw new HttpError(504, NO_ANSWER);
+  if (!reply.ok) throw new HttpError(reply.status, String(await reply.json()));
+  return reply.text();
 }
 
-async function operationOf(request: IncomingMessage): Promise<Operation> {
-  // The address of a key is `/kv/<key>`, with no further slash and no query.
-  const [, name] = /^\/kv\/([^/?]+)$/.exec(request.url ?? '') ?? [];
-  if (name === undefined) throw new HttpError(404, 'There is no such page.');
-  const key = unescaped(name);
-  if (request.method === 'GET') return { type: 'get', key };
-  if (request.method === 'PUT') return { type: 'put', key, value: await bodyOf(request) };
-  throw new HttpError(405, 'Use GET or PUT.');
+async function waitForLeader(cluster: RealCluster): Promise<ServerId> {
+  const deadline = performance.now() + ANSWER_MAX_MS;
+  while (performance.now() < deadline) {
+    const leader = await cluster.leader();
+    if (leader !== undefined) return leader;
+    await delay(POLL_MS);
+  }
+  throw new HttpError(504, NO_ANSWER);
 }

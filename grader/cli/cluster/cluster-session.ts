@@ -56,7 +56,10 @@ export async function runCluster(
   if (path === undefined) return runServers({ ...plan, size: servers ?? USUAL_SIZE }, input);
   try {
     const size = servers ?? serversIn(path) ?? USUAL_SIZE;
-    const data = openDataFolder(path, { servers: size, service: submission.service.choice.kind });
+    const data = await openDataFolder(path, {
+      servers: size,
+      service: submission.service.choice.kind,
+    });
     return await runServers({ ...plan, size, data }, input).finally(data.close);
   } catch (error) {
     throw error instanceof DataFolderError ? new UsageError(error.message) : error;

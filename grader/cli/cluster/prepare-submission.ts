@@ -3,10 +3,11 @@
  * can do, and chooses the key-value service.
  */
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buildProgram } from '../../grade/build.ts';
 import { codeIn, folderAround } from '../../grade/code.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import type { RealClusterOptions } from '../../real-cluster/real-cluster.ts';
 import type { ReadMode } from '../../real-cluster/service-choice.ts';
 import { SERVICE_FILE } from '../../run/lab.ts';
@@ -19,7 +20,6 @@ import { loadHere } from '../../worker/local/load-here.ts';
 import { whileBuilding } from '../common/building.ts';
 import { checkSubmission } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
-import { inProject } from '../places.ts';
 import { type AnnouncedService, chooseService } from './choose-service.ts';
 
 /** The main file of the reference's flow control. If a folder has it, the servers run the Raft's export `pipelined`. */
@@ -62,10 +62,9 @@ export async function prepareSubmission(
   }
 }
 
-/** Gives `use` a new folder for the recordings and disks of a cluster, and removes it afterwards. */
+/** Gives `use` a new folder for the recordings and disks of a cluster, and removes it afterwards, even after a kill. */
 export async function withDisks<T>(use: (folder: string) => Promise<T>): Promise<T> {
-  await mkdir(inProject('out'), { recursive: true });
-  const folder = await mkdtemp(inProject('out/cluster-'));
+  const folder = temporaryFolder();
   try {
     return await use(folder);
   } finally {

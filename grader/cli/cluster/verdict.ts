@@ -2,9 +2,10 @@
  * Judges a run of real servers, and prints the result. The servers have recorded their inputs. Replaying these gives a
  * trace, which is checked by the same properties as a simulated run.
  */
-import { writeFile } from 'node:fs/promises';
+
 import { withChunks } from '../../checkers/extensions/chunks.ts';
 import { durability, safetyProperties } from '../../checkers/index.ts';
+import { writeKitFile } from '../../output/file.ts';
 import type { RealCluster } from '../../real-cluster/real-cluster.ts';
 import { judgeRealRun, type RealResult, type RealRun } from '../../real-cluster/recorded-run.ts';
 import { withShortCommands } from '../../real-cluster/short-commands.ts';
@@ -79,7 +80,7 @@ export async function reportRealRun(
     print(['The run is too long to save as a trace.']);
   } else {
     const trace = inProject(`out/${command}.jsonl`);
-    await writeFile(trace, `${whole}\n`);
+    writeKitFile(trace, `${whole}\n`);
     print([`Run it again: npx raft-lab replay ${trace} ${shellWord(folder)}`]);
   }
   return result.verdict === 'passed' ? 0 : 1;

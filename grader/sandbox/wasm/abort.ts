@@ -1,5 +1,4 @@
 /** Explains why a call into a WebAssembly module has failed: it panicked, trapped, exited, or broke the protocol. */
-import { MEMORY_MB } from './module.ts';
 
 /** A failed call. Its name completes "the handler on S1 …", as in `panics` or `exits with code 2`. */
 export class Abort extends Error {
@@ -22,8 +21,8 @@ export function protocolViolation(message: string): Abort {
 /** Thrown through the module when it calls `proc_exit`. */
 export class Exit extends Error {}
 
-/** Many languages trap if the memory cannot grow. A trap with this much memory counts as that. */
-const NEARLY_FULL = (MEMORY_MB - 64) * 2 ** 20;
+/** Many languages trap if the memory cannot grow. A trap with less than this many megabytes left counts as that. */
+const LAST_MB = 64;
 
 /** The messages that each language's runtime prints when it panics. The groups are the reason and its place. */
 const PANICS = [
@@ -41,7 +40,11 @@ const PANICS = [
 /** Explains an exit or a trap, with the help of what the module printed in that call. */
 export function abortOf(
   error: unknown,
-  { printed, memoryBytes }: { readonly printed: string; readonly memoryBytes: number },
+  {
+    printed,
+    memoryBytes,
+    memoryMb,
+  }: { readonly printed: string; readonly memoryBytes: number; readonly memoryMb: number },
 ): Abort {
   const message = error instanceof Error ? error.message : 'an exception';
   // V8 has the first of these messages, and Firefox the second.
@@ -52,8 +55,8 @@ export function abortOf(
   const panic = PANICS.map((pattern) => pattern.exec(printed)).find((found) => found !== null);
   const { reason, file, line } = panic?.groups ?? {};
   const where = file === undefined ? null : `${file}:${line}`;
-  if (reason === 'out of memory' || memoryBytes > NEARLY_FULL) {
-    return new Abort('fills its memory', `a module has ${MEMORY_MB} MB for all servers`, where);
+  if (reason === 'out of memory' || memoryBytes > (memoryMb - LAST_MB) * 2 ** 20) {
+    return new Abort('fills its memory', `a module has ${memoryMb} MB for all servers`, where);
   }
   if (reason !== undefined) return new Abort('panics', reason, where);
   const lastLine = printed.trimEnd().split('\n').at(-1);

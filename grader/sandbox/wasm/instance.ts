@@ -8,10 +8,16 @@
 import { TERMINAL_ESCAPE } from '../../run/report/visible.ts';
 import { Abort, abortOf, protocolViolation } from './abort.ts';
 import { byteLength, WasmMemory } from './memory.ts';
-import type { HostFunctions, Instantiate, WasmExports } from './module.ts';
+import {
+  type HostFunctions,
+  type Instantiate,
+  LAB_LIMITS,
+  type ModuleLimits,
+  type WasmExports,
+} from './module.ts';
 import { Wasi } from './wasi.ts';
 
-/** The maximum length of a reply, and of the output of one call, in bytes. */
+/** The maximum length of the output of one call, in bytes. */
 const BYTES_MAX = 16_000_000;
 /** The length of the output of one call that is shown, in bytes. */
 const SHOWN_MAX = 100_000;
@@ -20,10 +26,13 @@ export interface InstanceOptions {
   readonly instantiate: Instantiate;
   /** Decides the random bytes, from which languages take the order of their maps. */
   readonly seed: number;
+  /** The limits with which the module was compiled. */
+  readonly limits?: ModuleLimits;
 }
 
 export class WasmInstance {
   readonly #exports: WasmExports;
+  readonly #limits: ModuleLimits;
   // A module can call an import while it is instantiated. `#exports` is not set at that time.
   readonly #memory = new WasmMemory(() => this.#exports?.memory.buffer ?? new ArrayBuffer(0));
   /** Keeps the first bytes of a character until the next write brings the rest. */
@@ -38,7 +47,8 @@ export class WasmInstance {
   printed = '';
 
   /** @throws {@link Abort} */
-  constructor({ instantiate, seed }: InstanceOptions) {
+  constructor({ instantiate, seed, limits = LAB_LIMITS }: InstanceOptions) {
+    this.#limits = limits;
     const wasi = new Wasi(this.#memory, seed, (bytes) => this.#print(bytes));
     try {
       this.#exports = instantiate(this.#raftImports(), (name) => wasi.functionOf(name));
@@ -78,8 +88,9 @@ export class WasmInstance {
         this.#memory.write(to, this.#lineBytes, this.#line);
       },
       output: (from: number, length: number) => {
-        if (length > BYTES_MAX)
-          throw protocolViolation(`its reply has more than ${BYTES_MAX / 1e6} MB`);
+        const { replyBytes } = this.#limits;
+        if (length > replyBytes)
+          throw protocolViolation(`its reply has more than ${replyBytes / 1e6} MB`);
         this.#reply = this.#memory.read(from, length);
       },
       random: () => this.#random(),
@@ -104,6 +115,7 @@ export class WasmInstance {
     const printed = this.printed.replace(TERMINAL_ESCAPE, '');
     // Hide Go's stack traces from the output. They contain addresses, which depend on earlier calls.
     this.printed = printed.replace(/^(?:runtime|fatal error|panic): [\s\S]*/m, '');
-    return abortOf(error, { printed, memoryBytes: this.#exports?.memory.buffer.byteLength ?? 0 });
+    const memoryBytes = this.#exports?.memory.buffer.byteLength ?? 0;
+    return abortOf(error, { printed, memoryBytes, memoryMb: this.#limits.memoryMb });
   }
 }

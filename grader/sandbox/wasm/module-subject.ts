@@ -24,7 +24,7 @@ import type { WasmBundle } from '../compiled-code.ts';
 import { HANDLERS } from '../load/handlers.ts';
 import { Abort } from './abort.ts';
 import { fromBase64 } from './memory.ts';
-import { compileModule, type Instantiate } from './module.ts';
+import { compileModule, type Instantiate, LAB_LIMITS, REAL_SERVER_LIMITS } from './module.ts';
 import { parseReply, stepOf } from './reply.ts';
 import { type PastCall, Slots } from './slots.ts';
 import { StateWithPast } from './state-with-past.ts';
@@ -52,7 +52,7 @@ const NO_SLOW_DISK = 'Lab 2H needs a Raft in TypeScript. It does not support Go 
 export interface ModuleSubjectOptions {
   /** Drops the module's output. */
   readonly confined?: boolean;
-  /** Keeps no history of a module's calls. A real server never goes back to an earlier state, and runs for days. */
+  /** Keeps no history of a module's calls, and raises its limits. A real server never goes back to an earlier state, and runs for days. */
   readonly forgets?: boolean;
 }
 
@@ -76,9 +76,10 @@ export interface WatchedModule<S> {
  * @throws {@link SubmissionError} if the code cannot be loaded.
  */
 export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = {}): ModuleSubject {
-  const instantiate = compileModule(fromBase64(code.wasm));
+  const limits = options.forgets ? REAL_SERVER_LIMITS : LAB_LIMITS;
+  const instantiate = compileModule(fromBase64(code.wasm), limits);
   const slotsOf = (seed: number, { printsOutput = false } = {}): Slots =>
-    new Slots({ instantiate, seed }, printsOutput);
+    new Slots({ instantiate, seed, limits }, printsOutput);
   const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
   /** The last call of any server. */
   let last: PastCall | null = null;

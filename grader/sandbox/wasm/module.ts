@@ -4,10 +4,19 @@
  */
 import { SubmissionError } from '../../run/submission-error.ts';
 
-/** The memory of an instance, in megabytes. */
-export const MEMORY_MB = 512;
+export interface ModuleLimits {
+  /** The memory of an instance, in megabytes. */
+  readonly memoryMb: number;
+  /** The length of the reply to one call. */
+  readonly replyBytes: number;
+}
+
+export const LAB_LIMITS: ModuleLimits = { memoryMb: 512, replyBytes: 16_000_000 };
+/** A real server has a whole store in its module, and in a reply with a snapshot. An address stays below 2³¹. */
+export const REAL_SERVER_LIMITS: ModuleLimits = { memoryMb: 2048, replyBytes: 500_000_000 };
+
 /** A page of memory has 64 KB. */
-const PAGES_MAX = MEMORY_MB * 16;
+const PAGES_PER_MB = 16;
 const MEMORY_SECTION = 5;
 const HEADER_LENGTH = 8;
 
@@ -46,8 +55,8 @@ export type Instantiate = (
 ) => WasmExports;
 
 /** @throws {@link SubmissionError} if the bytes are no module that the host can run. */
-export function compileModule(bytes: Uint8Array): Instantiate {
-  const module = compiled(bytes);
+export function compileModule(bytes: Uint8Array, { memoryMb } = LAB_LIMITS): Instantiate {
+  const module = compiled(bytes, memoryMb);
   const imports = WebAssembly.Module.imports(module);
   const foreign = imports.find((link) => !isProvided(link));
   if (foreign !== undefined) {
@@ -75,9 +84,9 @@ function isProvided({ module, name, kind }: WasmLink): boolean {
   return module === WASI || (module === 'raft' && OWN_IMPORTS.includes(name));
 }
 
-function compiled(bytes: Uint8Array): object {
+function compiled(bytes: Uint8Array, memoryMb: number): object {
   try {
-    return new WebAssembly.Module(withMemoryLimit(bytes));
+    return new WebAssembly.Module(withMemoryLimit(bytes, memoryMb));
   } catch (error) {
     if (!(error instanceof WebAssembly.CompileError)) throw error;
     const reason = error.message.replace('WebAssembly.Module(): ', '');
@@ -92,7 +101,8 @@ function compiled(bytes: Uint8Array): object {
  * After its header, a module is a list of sections. Each has an id, a length and its content. This function finds the
  * memory section, and replaces it.
  */
-function withMemoryLimit(bytes: Uint8Array): Uint8Array {
+function withMemoryLimit(bytes: Uint8Array, memoryMb: number): Uint8Array {
+  const pagesMax = memoryMb * PAGES_PER_MB;
   // A module begins with a zero byte and `asm`.
   if (String.fromCharCode(...bytes.subarray(1, 4)) !== 'asm') return bytes;
   let at = HEADER_LENGTH;
@@ -113,17 +123,21 @@ function withMemoryLimit(bytes: Uint8Array): Uint8Array {
     if (id === MEMORY_SECTION) {
       // The section has the number of memories. Each has flags (0 or 1 for an ordinary one), and its sizes in pages.
       const [count, hasMaximum, least] = [readNumber(), readNumber(), readNumber()];
-      if (count !== 1 || hasMaximum > 1 || least > PAGES_MAX) {
-        const text = `the module must have one memory of 32 bits, not shared, with at most ${MEMORY_MB} MB.`;
+      if (count !== 1 || hasMaximum > 1 || least > pagesMax) {
+        const text = `the module must have one memory of 32 bits, not shared, with at most ${memoryMb} MB.`;
         throw new SubmissionError(text);
       }
-      const declaredMost = hasMaximum === 1 ? readNumber() : PAGES_MAX;
-      const most = Math.min(declaredMost, PAGES_MAX);
-      // One memory, the flag "has a maximum", and both sizes in two bytes of LEB128 each.
+      const declaredMost = hasMaximum === 1 ? readNumber() : pagesMax;
+      const most = Math.min(declaredMost, pagesMax);
+      // One memory, the flag "has a maximum", and both sizes in three bytes of LEB128 each.
       const section = [
         1,
         1,
-        ...[least, most].flatMap((pages) => [128 + (pages % 128), pages >> 7]),
+        ...[least, most].flatMap((pages) => [
+          128 + (pages % 128),
+          128 + ((pages >> 7) % 128),
+          pages >> 14,
+        ]),
       ];
       const middle = [id, section.length, ...section];
       const rest = bytes.subarray(end);

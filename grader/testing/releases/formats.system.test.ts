@@ -118,7 +118,7 @@ describe.each([
   it('a cluster continues with the data, and with the last request of each client', async () => {
     const submission = await prepareSubmission(join(ROOT, 'reference'), 'log');
     if (submission === null) expect.fail('the reference must run');
-    const data = openDataFolder(at('cluster'), { servers: 3, service: 'kit' });
+    const data = await openDataFolder(at('cluster'), { servers: 3, service: 'kit' });
     await withDisks(async (folder) => {
       const cluster = await RealCluster.open({ ...submission, size: 3, folder, disks: data.path });
       const ask = async (key: string, request?: RequestInit): Promise<string> =>
