@@ -14,7 +14,7 @@ import { isUnloaded } from '../run/report/failure-text.ts';
 import { plainly } from '../run/report/visible.ts';
 import { isKilled } from '../run/verdict.ts';
 import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
-import { type ClassSource, findCohort } from './intake/cohort.ts';
+import { type ClassSource, findCohort, refuseUnmatched } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import {
   emptyDesk,
@@ -50,10 +50,12 @@ export async function checkClass(check: ClassCheck): Promise<number> {
   const { sandbox: chosen = CLASS_LEVEL } = check;
   const sandbox = atLeast(chosen, CLASS_LEVEL) ? chosen : CLASS_LEVEL;
   const opener: OpeningOptions = { ...check, sandbox, skeleton };
-  const { submissions, remarks, close } = await findCohort(check);
+  const cohort = await findCohort(check);
+  const { submissions, remarks, close } = cohort;
   // The queue only limits the number of batches at a time. Each batch starts its own reader.
   const queue = new WorkQueue({ size: check.jobs, open: () => null });
   try {
+    refuseUnmatched(cohort, check.folder);
     const size = Math.min(BATCH_MAX, Math.ceil(submissions.length / check.jobs));
     const batches = Array.from({ length: Math.ceil(submissions.length / size) }, (_, at) =>
       submissions.slice(at * size, (at + 1) * size),
@@ -145,7 +147,8 @@ function checkOne(
   opener: OpeningOptions,
 ): Promise<CheckedSubmission> {
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
-    const { folder, code, notes, problem, hasSkippedUpload } = open;
+    const { folder, code, notes, problem, fallback } = open;
+    const hasSkippedUpload = fallback !== undefined;
     const { labs = [] } = opener;
     const has = (file: string): boolean => code.has(file);
     // A part, such as the service, has another file in each language: `kv.ts` or `kv/kv.go`.

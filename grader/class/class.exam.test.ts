@@ -15,9 +15,7 @@ import {
 import { compare } from './compare.ts';
 import { ResultsDirectory } from './directory.ts';
 import { gradeClass } from './grade-class.ts';
-import { saltHash } from './manifest.ts';
 import { merge } from './merge.ts';
-import { seedChoiceOf } from './regrade.ts';
 import {
   filesOf,
   gradingOf,
@@ -153,23 +151,6 @@ describeSlow('a class', () => {
           .map((line) => line.split(' ')[1])
           .sort(),
       ).toEqual(['ada', 'fay']);
-    });
-
-    it('uses the earlier seeds', async () => {
-      const from = await ResultsDirectory.open(whole);
-      expect(seedChoiceOf(from, undefined)).toEqual({ firstSeed: 1, seeds: 1 });
-      const salted = { ...from.manifest, firstSeed: null, saltHash: saltHash('pepper') };
-      const directory = { path: 'there', manifest: salted };
-      expect(seedChoiceOf(directory, 'pepper')).toEqual({ firstSeed: 1, seeds: 1, salt: 'pepper' });
-      expect(() => seedChoiceOf(from, 'pepper')).toThrow(/was graded without a salt/);
-      expect(() => seedChoiceOf(directory, undefined)).toThrow(
-        /was graded with a salt; add --salt/,
-      );
-      expect(() => seedChoiceOf(directory, 'salt')).toThrow(/was graded with a different salt/);
-      const shard = { ...from.manifest, shard: { index: 1, of: 2, class: '' } };
-      expect(() => seedChoiceOf({ path: 'there', manifest: shard }, undefined)).toThrow(
-        /is a shard/,
-      );
     });
   });
 

@@ -7,36 +7,33 @@
  */
 
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import type { Kit } from '../grade/kit.ts';
 import { WorkQueue } from '../grade/process/work-queue.ts';
+import { checkOutsideInputs } from '../output/folder.ts';
 import { InstallationError } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
 import { visible } from '../run/report/visible.ts';
-import { isInside } from '../sandbox/files/paths.ts';
 import { blameMachine, MachineError } from '../sandbox/launch/machine-fault.ts';
 import { ClassError } from './class-error.ts';
-import {
-  type RecordFields,
-  ResultsDirectory,
-  recordText,
-  type SubmissionRecord,
-} from './directory.ts';
+import { ResultsDirectory } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { owning } from './folder-lock.ts';
 import { csv } from './formats/csv.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
 import { isMachineFault, MAIN_PATHS } from './intake/code-files.ts';
-import { type ClassSource, type Cohort, findCohort } from './intake/cohort.ts';
+import { type ClassSource, type Cohort, findCohort, refuseUnmatched } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
-import { manifestOf, type Only, regradeOf } from './manifest.ts';
-import { submissionsOf } from './regrade.ts';
+import { manifestOf, regradeOf } from './manifest.ts';
+import { recordedRows, submissionsOf } from './regrade.ts';
 import { BASE_FILE, rememberedBase, rememberFolders } from './remembered-folders.ts';
+import { type EarlierGrading, reuseGrades } from './reuse.ts';
 import { classHash, type Shard, shardOf } from './shard.ts';
 import { skeletonRuns } from './similar/fingerprints.ts';
 import { writeSummaries } from './summaries.ts';
+import { linksOf } from './term.ts';
 import { asUngraded, UNGRADED, ungradedWork, writeUngraded } from './ungraded.ts';
 import { unloadedLines, unreadableSummary } from './unreadable-summary.ts';
 
@@ -48,6 +45,8 @@ export interface ClassGrading extends GradingSettings, ClassSource {
   /** The part of the class to grade, or `null` for the whole class. */
   readonly shard: Shard | null;
   readonly kit: Kit;
+  /** The path of the course file. */
+  readonly course?: string | undefined;
   /** The folder of the skeleton. */
   readonly skeleton: string;
   /**
@@ -66,13 +65,6 @@ export interface ClassGrading extends GradingSettings, ClassSource {
   /** A clock in milliseconds, for the progress lines. */
   now(): number;
   print(line: string): void;
-}
-
-export interface EarlierGrading {
-  readonly from: ResultsDirectory;
-  readonly only: Only;
-  /** Drops the earlier submissions that the new export lacks. By default, they keep their grades. */
-  readonly isWholeClass?: boolean;
 }
 
 export interface ClassOutcome {
@@ -95,16 +87,17 @@ export interface ClassOutcome {
 /** Finds the submissions, locks the results folder, and grades into it. */
 export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   const { folder, out } = grading;
-  if (isInside(resolve(folder), resolve(out))) {
-    throw new ClassError(`${out} is inside ${folder}; name a folder outside the submissions`);
-  }
-  const { earlier } = grading;
-  const fromEarlier =
-    earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
+  const { earlier, earlierClasses } = grading;
+  checkOutsideInputs(out, [folder, earlier?.from.path, ...earlierClasses.map(({ path }) => path)]);
+  const submissions =
+    earlier === null ? [] : await submissionsOf(earlier.from, earlier.isWholeClass);
+  const rows = earlier === null ? [] : await recordedRows(earlier.from);
+  const fromEarlier = { submissions, rows, isWholeClass: earlier?.isWholeClass ?? false };
   const isContinued = grading.resume && existsSync(join(out, UNGRADED));
   const leftUngraded = isContinued ? await ungradedWork(await ResultsDirectory.open(out)) : [];
   const found = await findCohort(grading, fromEarlier, leftUngraded).catch(blameMachine);
   try {
+    refuseUnmatched(found, folder);
     return await owning(out, (checkOwner) => gradeCohort(grading, found, checkOwner));
   } finally {
     found.close();
@@ -121,6 +114,7 @@ async function gradeCohort(
   const submissions = shard === null ? found.submissions : shardOf(found.submissions, shard);
   const manifest = manifestOf({
     ...grading,
+    ...(await linksOf(out, { course: grading.course, from: earlier?.from })),
     shard:
       shard === null ? null : { ...shard, class: classHash(found.submissions.map(({ id }) => id)) },
     regrade: earlier === null ? null : regradeOf(earlier.from.manifest, earlier.only),
@@ -251,69 +245,6 @@ async function refuseChanged(
   throw new ClassError(
     `changed since they were graded: ${changed.join(', ')}. Grade them again with \`npx raft-lab class regrade ${directory.path} <submissions> --only latest --out <folder>\``,
   );
-}
-
-/** Copies the grades that can be reused. Returns the other submissions. */
-async function reuseGrades(
-  earlier: EarlierGrading,
-  directory: ResultsDirectory,
-  submissions: readonly ClassSubmission[],
-  opener: OpeningOptions,
-): Promise<readonly ClassSubmission[]> {
-  const { from } = earlier;
-  const known = new Set(await from.ids());
-  const waiting: ClassSubmission[] = [];
-  for (const submission of submissions) {
-    const { id } = submission;
-    const isReusable = known.has(id) && (await canReuse(earlier, submission, opener));
-    if (!isReusable) {
-      waiting.push(submission);
-      continue;
-    }
-    const record = recordText(id, updateRecord(await from.readRecord(id), submission));
-    await directory.store(id, new Map([...(await from.filesOf(id)), ['submission.json', record]]));
-  }
-  return waiting;
-}
-
-/** True if the earlier grade of a submission still holds. With `--only failed`, it must also have all points. */
-async function canReuse(
-  { from, only }: EarlierGrading,
-  submission: ClassSubmission,
-  opener: OpeningOptions,
-): Promise<boolean> {
-  const { id, isEarlier = false } = submission;
-  const stored = await from.withAttempts(await from.read(id));
-  // A submission from the new export must have the same code as the graded one.
-  if (!isEarlier) {
-    if (stored.hasLostAttempts) return false;
-    const hash = await hashOf(submission, {
-      ...opener,
-      coversAllFiles: stored.coversAllFiles === true,
-    });
-    if (hash !== stored.hash) return false;
-  }
-  if (only === 'latest') return true;
-  const attempts = [stored, ...(stored.otherAttempts ?? [])];
-  if (attempts.every(({ results }) => results.earned === results.points)) return true;
-  // Without new files and without stored code, there is nothing to grade again.
-  return isEarlier && !from.hasCode(id);
-}
-
-/**
- * Updates the record of a reused grade, because the class list may have changed and the new export may know more. A
- * student who hands in the same code again keeps the earlier time.
- */
-function updateRecord(stored: SubmissionRecord, submission: ClassSubmission): RecordFields {
-  const { people, exported, match, attempts, canvasFile } = submission;
-  // The export's time and late mark apply only if its one attempt is the one that was graded.
-  const attempt = attempts.length === 1 && !stored.hasSkippedUpload ? attempts[0] : undefined;
-  const submitted = stored.submitted ?? attempt?.submitted ?? null;
-  // If the export has this code on time, an earlier late mark no longer counts.
-  const isOnTime = attempt?.isLate === false;
-  const isLate = isOnTime ? false : (stored.isLate ?? attempt?.isLate ?? null);
-  const upload = canvasFile && { canvasFile };
-  return { ...stored, people, exported, match, ...upload, submitted, isLate };
 }
 
 /** Grades several submissions at a time, and returns those left ungraded. */

@@ -14,6 +14,7 @@ import { blameMachine } from '../sandbox/launch/machine-fault.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import {
   attemptFolder,
+  type RecordFields,
   type ResultsDirectory,
   recordText,
   type SubmissionFiles,
@@ -22,15 +23,18 @@ import {
 import { feedbackFiles } from './feedback.ts';
 import { unplayable } from './formats/test-result.ts';
 import {
+  hashOf,
   type OpeningOptions,
   type OpenSubmission,
   TOO_MUCH,
   withOpen,
 } from './intake/open-submission.ts';
 import { TAKE_FINGERPRINTS } from './intake/reader-tasks.ts';
-import type { ClassSubmission } from './intake/submissions.ts';
+import type { Attempt, ClassSubmission } from './intake/submissions.ts';
 import { percentShared } from './similar/similar.ts';
 import { readFingerprints } from './similar/syntax-file.ts';
+import { codeHashOf, uploadFactsOf } from './upload-history.ts';
+import type { UploadFacts } from './uploads.ts';
 
 /** The settings that are the same for all submissions of a class. */
 export interface GradingSettings {
@@ -70,24 +74,27 @@ export async function gradeOne(
   },
 ): Promise<string> {
   const { submission, jobs, known } = task;
-  const { id, people, exported, match, attempts, canvasFile } = submission;
+  const { id, attempts } = submission;
+  const opener: OpeningOptions = { ...settings, skeleton: known.files };
   const graded: GradedAttempt[] = [];
   // A student who handed in nothing gets a grade too. The attempt `null` stands for that.
-  for (const attempt of attempts.length === 0 ? [null] : attempts) {
-    const grade = async (open: OpenSubmission): Promise<GradedAttempt> => ({
-      ...(await gradeAttempt(settings, { id, open, jobs, known })),
-      submitted: open.submitted,
-      isLate: open.isLate,
-      ...(open.hasSkippedUpload ? { hasSkippedUpload: true } : {}),
-    });
-    const opener: OpeningOptions = { ...settings, skeleton: known.files };
+  for (const [at, attempt] of (attempts.length === 0 ? [null] : attempts).entries()) {
+    const grade = async (open: OpenSubmission): Promise<GradedAttempt> => {
+      const hash = codeHashOf(open);
+      const from = open.fallback ?? (attempt && (await firstUploadOf(attempt, hash, opener)));
+      const isSkipped = open.fallback !== undefined || attempt?.record?.hasSkippedUpload;
+      return {
+        ...(await gradeAttempt(settings, { id, open, jobs, known })),
+        ...uploadFactsOf(submission, { at, hash, from }),
+        ...(isSkipped && { hasSkippedUpload: true }),
+      };
+    };
     graded.push(await withOpen(attempt, opener, grade).catch(blameMachine));
   }
   const best = graded.reduce((first, other) =>
     other.grade.earned >= first.grade.earned ? other : first,
   );
   const hash = graded.map((attempt) => attempt.hash).join('-');
-  const owners = { people, exported, match, canvasFile };
   const hasSeveral = graded.length > 1;
   // Each attempt gets a submission.json. Only that of the best one has the owners, and the hash of all attempts.
   const files = graded.flatMap((attempt, at) => {
@@ -95,7 +102,7 @@ export async function gradeOne(
     const isBest = attempt === best;
     const record = {
       ...facts,
-      ...(isBest && { hash, ...owners }),
+      ...(isBest && { hash, ...ownersOf(submission) }),
       ...(hasSeveral && { attempt: at + 1, attempts: graded.length }),
     };
     const all = new Map([['submission.json', recordText(id, record)], ...attemptFiles]);
@@ -103,6 +110,27 @@ export async function gradeOne(
   });
   await directory.store(id, new Map(files));
   return summary(best.grade);
+}
+
+/** The fields of a record that say whose submission it is. Each is named, so that it replaces a stored one. */
+export function ownersOf(submission: ClassSubmission): RecordFields {
+  const { people, exported, match, contest, hasUnknownMembers, canvasFile } = submission;
+  return { people, exported, match, contest, hasUnknownMembers, canvasFile };
+}
+
+/** Returns the upload of the export with which some code first came. A student can upload it again, with a report. */
+async function firstUploadOf(
+  attempt: Attempt,
+  hash: string,
+  opener: OpeningOptions,
+): Promise<Attempt> {
+  let first = attempt;
+  for (const earlier of attempt.before ?? []) {
+    if (earlier.record !== undefined || (await hashOf({ attempts: [earlier] }, opener)) !== hash)
+      break;
+    first = earlier;
+  }
+  return first;
 }
 
 /** Matches the code, and the JSON and text files at the top: `code/raft.ts`, `result.json`, `staff.txt`. */
@@ -137,7 +165,7 @@ async function gradeAttempt(
     readonly jobs: number;
     readonly known: KnownCode;
   },
-): Promise<Omit<GradedAttempt, 'submitted' | 'isLate'>> {
+): Promise<Omit<GradedAttempt, keyof UploadFacts>> {
   const { labs, programs, seedChoice, sandbox, traces, courseFile } = settings;
   const { id, open, jobs, known } = task;
   const { path: folder, reader, hash, problem, code, hasUnusedFiles } = open;

@@ -2,16 +2,9 @@ import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { AppliedCourse } from '../grade/course/applied-course.ts';
 import { parseCourse } from '../grade/course/read.ts';
-import {
-  differences,
-  manifestOf,
-  manifestText,
-  readManifest,
-  scoringOf,
-  versioned,
-} from './manifest.ts';
+import { differences, manifestOf, manifestText, readManifest, scoringOf } from './manifest.ts';
 
-const { version, ...plain } = manifestOf({
+const plain = manifestOf({
   kit: { version: '0.4.0', hash: 'abc', node: 'v20.19.0' },
   seedChoice: { firstSeed: 1 },
   labs,
@@ -20,14 +13,18 @@ const { version, ...plain } = manifestOf({
   regrade: null,
 });
 
-it('has version 1 without a course', () => {
-  expect(version).toBe(1);
+it('opens what it has written', () => {
+  const manifest = {
+    ...plain,
+    courseFile: '../course.yaml',
+    replaces: [{ path: '../r', hash: 'h' }],
+  };
+  expect(readManifest(manifestText(manifest), 'manifest.json')).toEqual(manifest);
 });
 
-it.each(['course', 'privateHash'])('has version 2 with the field %s, and opens', (field) => {
-  const manifest = versioned({ ...plain, [field]: 'def' });
-  expect(manifest.version).toBe(2);
-  expect(readManifest(manifestText(manifest), 'manifest.json')).toEqual(manifest);
+it.each([1, 2])('opens version %i, which has no links', (version) => {
+  const { courseFile: _, replaces: __, ...old } = plain;
+  expect(readManifest(JSON.stringify({ ...old, version }), 'manifest.json')).toEqual(plain);
 });
 
 it('leaves out a dropped scenario that is still run, as the results do', () => {
@@ -39,12 +36,12 @@ it('leaves out a dropped scenario that is still run, as the results do', () => {
 });
 
 it('refuses an unknown version', () => {
-  const text = manifestText({ ...plain, version: 3 });
+  const text = manifestText({ ...plain, version: 4 });
   expect(() => readManifest(text, 'manifest.json')).toThrow('is not the manifest');
 });
 
 it('blames the course file for other points only within one version of the kit', () => {
-  const before = versioned({ ...plain, course: 'one' });
+  const before = { ...plain, course: 'one' };
   expect(differences(before, { ...before, course: 'two' })).toEqual([
     'titles, weights or cap of the course file',
   ]);

@@ -1,11 +1,12 @@
 /**
  * The manifest of a results folder: everything that the grades depend on, besides the submissions.
  *
- * It has no times and no paths, so two gradings of the same class have the same manifest, byte for byte.
+ * It has no times and only relative paths, so two gradings of the same class have the same manifest, byte for byte.
  */
 
 import { createHash, scryptSync } from 'node:crypto';
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
+import { isRecord } from '../base/objects.ts';
 import type { Kit } from '../grade/kit.ts';
 import { privateHash } from '../grade/private/load.ts';
 import type { Lab } from '../run/lab.ts';
@@ -16,6 +17,7 @@ import { type FileContent, readJson } from '../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../trace/schemas.ts';
 import { ClassError } from './class-error.ts';
 import type { ClassSource } from './intake/cohort.ts';
+import { MANIFEST_VERSION, upgradedManifest } from './upgrade/manifest.ts';
 
 /**
  * The submissions that a regrade grades again: the changed ones (`latest`), or those plus any that lost points
@@ -31,7 +33,6 @@ const count = { type: 'uint32' } as const;
 /** A JSON Type Definition schema (RFC 8927), from which TypeScript derives the type. */
 const SCHEMA = {
   properties: {
-    /** The version of this format: 2 with `course` or `privateHash`, otherwise 1. */
     version: count,
     kit: text,
     /** A hash of the code that grades, see kit.ts. */
@@ -44,12 +45,16 @@ const SCHEMA = {
     seeds: { ...count, nullable: true },
     /** `null` without a salt. */
     saltHash: { ...text, nullable: true },
+    /** The weakest level at which a submission ran. */
     sandbox: { enum: SANDBOX_LEVELS },
     labs: { elements: { properties: { id: text, scenarios: { elements: text } } } },
     /** `null` for a whole class. The last field is a hash of the submissions' names. */
     shard: { properties: { index: count, of: count, class: text }, nullable: true },
     /** The kit that produced the reused grades; `null` if no grades were reused. */
     regrade: { properties: { only: { enum: ONLY }, kitHash: text }, nullable: true },
+    /** The links to the rest of the term, see term.ts. */
+    courseFile: { ...text, nullable: true },
+    replaces: { elements: { properties: { path: text, hash: text } } },
   },
   optionalProperties: {
     /** Absent if the last attempt counts. */
@@ -75,12 +80,14 @@ export function manifestOf(
     readonly sandbox: SandboxLevel;
     readonly shard: Manifest['shard'];
     readonly regrade: Manifest['regrade'];
-  } & Partial<Pick<ClassSource, 'attempt' | 'list'>>,
+  } & Partial<Pick<ClassSource, 'attempt' | 'list'> & Pick<Manifest, 'courseFile' | 'replaces'>>,
 ): Manifest {
   const { kit, labs, sandbox, shard, regrade, attempt, list = null } = grading;
   const { firstSeed, seeds = null, salt } = grading.seedChoice;
   const hash = privateHash(labs);
-  return versioned({
+  const { courseFile = null, replaces = [] } = grading;
+  return {
+    version: MANIFEST_VERSION,
     kit: kit.version,
     kitHash: kit.hash,
     node: kit.node,
@@ -91,16 +98,12 @@ export function manifestOf(
     ...scoringOf(labs),
     shard,
     regrade,
+    courseFile,
+    replaces,
     ...(attempt === 'best' ? { attempt } : {}),
     ...(list === null ? {} : { hasClassList: true }),
     ...(hash === null ? {} : { privateHash: hash }),
-  });
-}
-
-/** Adds the version of the format. It is the lowest one that has all these fields, so that older kits can read it. */
-export function versioned(fields: Omit<Manifest, 'version'>): Manifest {
-  const version = fields.course === undefined && fields.privateHash === undefined ? 1 : 2;
-  return { version, ...fields };
+  };
 }
 
 /** The fields of a lab that decide its points. They come from a `Lab`, or from a lab's grade and the course file. */
@@ -140,8 +143,11 @@ export function manifestText(manifest: Manifest): string {
 /** @param file - The path for the error message. */
 export function readManifest(content: FileContent, file: string): Manifest {
   try {
-    const document = readJson(content);
-    if (isManifest(document) && [1, 2].includes(document.version)) return document;
+    const stored = readJson(content);
+    const version = isRecord(stored) ? Number(stored['version']) : 0;
+    const isKnown = isRecord(stored) && version >= 1 && version <= MANIFEST_VERSION;
+    const document = isKnown && upgradedManifest({ ...stored, version });
+    if (isManifest(document)) return document;
   } catch {
     // Invalid JSON is reported below.
   }
@@ -165,7 +171,7 @@ export function regradeOf(from: Manifest, only: Only): Manifest['regrade'] {
 
 const COURSE = 'titles, weights or cap of the course file';
 
-/** Returns a text for each setting that differs, such as `number of seeds (1 → 2)`. */
+/** Returns a text for each setting that differs and can change a grade, such as `number of seeds (1 → 2)`. */
 export function differences(one: Manifest, other: Manifest): readonly string[] {
   const after = settingsOf(other);
   return [...settingsOf(one)].flatMap(([name, value]) => {
@@ -183,14 +189,13 @@ export function differences(one: Manifest, other: Manifest): readonly string[] {
  * `differences` to compare it without printing it.
  */
 function settingsOf(manifest: Manifest): ReadonlyMap<string, unknown> {
-  const { kit, kitHash, firstSeed, seeds, sandbox, labs, shard, regrade } = manifest;
+  const { kit, kitHash, firstSeed, seeds, labs, shard, regrade } = manifest;
   return new Map<string, unknown>([
     ['version of the kit', kit],
     ['code of the kit', [kitHash]],
     ['first seed', firstSeed ?? 'chosen by a salt'],
     ['number of seeds', seeds ?? 'chosen by each scenario'],
     ['salt', [manifest.saltHash]],
-    ['sandbox', sandbox],
     ['attempt that counts', manifest.attempt ?? 'last'],
     ['labs or scenarios', labs],
     [COURSE, [manifest.course]],

@@ -23,7 +23,7 @@ async function found(
 ) {
   const { submissions } = await findCohort(
     { folder: onDisk(files), list, attempt: 'last' },
-    earlier,
+    { submissions: earlier },
   );
   return Object.fromEntries(
     submissions.map(({ id, people }) => [id, people.map(({ login }) => login).join()]),
@@ -110,7 +110,10 @@ describeSlow('class regrade', () => {
       earlierOne('ada_1', person),
       earlierOne('test_9', { name: 'test', canvas: '9' }),
     ];
-    const { submissions } = await findCohort({ folder, list: null, attempt: 'last' }, earlier);
+    const { submissions } = await findCohort(
+      { folder, list: null, attempt: 'last' },
+      { submissions: earlier },
+    );
     expect(submissions.map(({ id }) => id)).toEqual(['ada_1', 'mal_2', 'test_9']);
   });
 

@@ -1,9 +1,8 @@
-/** The parts of an earlier grading that a regrade reuses: its seeds, its class list and its submissions. */
+/** The parts of an earlier grading that a regrade reuses: its labs, its class list and its submissions. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Lab, withScenarios } from '../run/lab.ts';
-import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
 import type { ResultsDirectory } from './directory.ts';
 import type { Person } from './formats/person.ts';
@@ -12,29 +11,8 @@ import { NOTHING } from './intake/open-submission.ts';
 import { identifiedBy } from './intake/people.ts';
 import { PeopleIndex } from './intake/people-index.ts';
 import type { Attempt, ClassSubmission } from './intake/submissions.ts';
-import { saltHash } from './manifest.ts';
 import { readUngraded, ungradedWork } from './ungraded.ts';
-
-/**
- * Returns the seeds of an earlier grading.
- *
- * @throws ClassError if it graded only a shard, or used a different salt.
- */
-export function seedChoiceOf(
-  { path, manifest }: Pick<ResultsDirectory, 'path' | 'manifest'>,
-  salt: string | undefined,
-): SeedChoice {
-  const { firstSeed, shard } = manifest;
-  if (shard !== null) throw new ClassError(`${path} is a shard; merge the shards first`);
-  const seeds = manifest.seeds === null ? {} : { seeds: manifest.seeds };
-  if (manifest.saltHash === null) {
-    if (salt === undefined) return { firstSeed: firstSeed ?? 1, ...seeds };
-    throw new ClassError(`${path} was graded without a salt; remove --salt`);
-  }
-  if (salt === undefined) throw new ClassError(`${path} was graded with a salt; add --salt <word>`);
-  if (saltHash(salt) === manifest.saltHash) return { firstSeed: 1, ...seeds, salt };
-  throw new ClassError(`${path} was graded with a different salt; use the same one`);
-}
+import type { ListedFacts } from './uploads.ts';
 
 /**
  * Returns the labs of an earlier grading. A lab that was graded whole is graded whole again, even if it has new
@@ -81,13 +59,32 @@ export async function classListOf(from: ResultsDirectory): Promise<readonly Pers
   return [...new Map(people.map((person) => [JSON.stringify(person), person])).values()];
 }
 
+/** True if the groups of an earlier grading handed in together. */
+export async function hadTeams(from: ResultsDirectory): Promise<boolean> {
+  const all = await from.readAll();
+  return all.some(
+    ({ people, exported = [] }) => exported.length > 0 && people.length > exported.length,
+  );
+}
+
+/** Returns the facts of the earlier class list that stay true, such as extensions. The times stay with the code. */
+export async function recordedRows(from: ResultsDirectory): Promise<readonly ListedFacts[]> {
+  const rows: ListedFacts[] = [];
+  for (const id of await from.ids()) rows.push(...(await from.readRecord(id)).listed);
+  return rows.map((row) => ({ ...row, submitted: null }));
+}
+
 /**
  * Returns the submissions of an earlier grading, with their stored code as their files. Ungraded ones have none.
  *
- * @throws ClassError if that grading was interrupted.
+ * @param isWholeClass - True if the new export has everybody, so that nobody can get lost.
+ * @throws ClassError if that grading was interrupted, and the new export may lack somebody.
  */
-export async function submissionsOf(from: ResultsDirectory): Promise<readonly ClassSubmission[]> {
-  if (!existsSync(join(from.path, 'grades.csv'))) {
+export async function submissionsOf(
+  from: ResultsDirectory,
+  isWholeClass = false,
+): Promise<readonly ClassSubmission[]> {
+  if (!isWholeClass && !existsSync(join(from.path, 'grades.csv'))) {
     throw new ClassError(
       `the grading in ${from.path} was interrupted; first finish it with --resume`,
     );
@@ -100,10 +97,11 @@ export async function submissionsOf(from: ResultsDirectory): Promise<readonly Cl
     const othersWithCode = otherAttempts.filter(({ storedAs = id }) => from.hasCode(storedAs));
     const attempts = [stored, ...othersWithCode]
       .sort((one, other) => (one.attempt ?? 0) - (other.attempt ?? 0))
-      .map(({ folder = id, submitted, isLate, hasSkippedUpload }): Attempt => {
+      .map((record): Attempt => {
+        const { folder = id, submitted, isLate } = record;
         const code = join(from.path, 'submissions', folder, 'code');
         const files = async () => (existsSync(code) ? filesInFolder(code) : []);
-        return { submitted, isLate, files, ...(hasSkippedUpload && { hasSkippedUpload }) };
+        return { submitted, isLate, files, record };
       });
     graded.push({ id, people: exported, attempts, canvasFile, isEarlier: true });
   }

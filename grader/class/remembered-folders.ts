@@ -16,7 +16,7 @@ export async function rememberFolders(
 ): Promise<void> {
   if (paths.length === 0) return;
   const lines = paths.map(
-    (path) => `${relative(resolve(directory.path), resolve(path)).replaceAll(sep, '/')}\n`,
+    (path) => `${relative(resolve(directory.home), resolve(path)).replaceAll(sep, '/')}\n`,
   );
   await directory.writeSummary(file, lines.join(''));
 }

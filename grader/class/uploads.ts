@@ -26,7 +26,7 @@ export interface ListedFacts {
   readonly submitted: string | null;
   /** The time of an upload that the export lacked. */
   readonly unseen: string | null;
-  /** The cells that can be the student's due date on the platform, from left to right. */
+  /** The student's due dates on the platform, such as an extension. */
   readonly dues: readonly string[];
   /** True if Moodle calls the upload a draft. */
   readonly isDraft: boolean;
@@ -36,6 +36,8 @@ export interface ListedFacts {
 export interface UploadFacts extends UploadTime {
   /** An element for each student about whom the class list says anything. */
   readonly listed: readonly ListedFacts[];
+  /** The earlier uploads that were not graded, newest first. */
+  readonly earlier: readonly UploadTime[];
   /** The upload with other code that a regrade has replaced with this one. */
   readonly previous?: UploadTime;
   /** The times of later uploads that do not count, such as the same code again. `null` is an unknown time. */
@@ -70,10 +72,11 @@ export function uploadAt(
   if (recorded.some(isAt)) return 'graded';
   if (later.some(isAt)) return 'later';
   if (minute <= minuteOf(previous?.submitted ?? null, zone)) return 'earlier';
-  if (later.includes(null)) return recorded.length > 0 ? 'later' : 'unclear';
+  const isDated = recorded.length > 0 || facts.isLate === false;
+  if (later.includes(null)) return isDated ? 'later' : 'unclear';
   // A list of late work has no row for an upload that was on time.
   const mayBePrevious = previous?.submitted === null && previous.isLate !== false;
-  return mayBePrevious && recorded.length === 0 ? 'unclear' : 'graded';
+  return mayBePrevious && !isDated ? 'unclear' : 'graded';
 }
 
 /**

@@ -18,12 +18,6 @@ import { usualRaft } from './places.ts';
 /** The oldest version of Node.js that runs the kit. */
 const NODE_MIN = [20, 19] as const;
 
-/** The two sandbox levels that commands use by default, and what is graded at each. */
-const DEFAULT_OF: ReadonlyMap<SandboxLevel, string> = new Map([
-  [DEFAULT_LEVEL, 'one submission'],
-  [CLASS_LEVEL, 'a class'],
-]);
-
 export function addDoctor(program: CommandUnknownOpts): void {
   program
     .command('doctor')
@@ -119,7 +113,11 @@ export function diagnose(
   const [major = 0, minor = 0] = version.split('.').map(Number);
   const [majorMin, minorMin] = NODE_MIN;
   const recent = major > majorMin || (major === majorMin && minor >= minorMin);
-  const defaultLevelsWork = [...DEFAULT_OF.keys()].every((level) => !problems.has(level));
+  const defaults = new Map<SandboxLevel, string>([
+    [DEFAULT_LEVEL, 'one submission'],
+    [problems.has('os') ? CLASS_LEVEL : 'os', 'a class'],
+  ]);
+  const defaultLevelsWork = [DEFAULT_LEVEL, CLASS_LEVEL].every((level) => !problems.has(level));
   return {
     healthy: recent && !go?.isProblem && defaultLevelsWork,
     lines: [
@@ -127,7 +125,9 @@ export function diagnose(
       ...(go === undefined ? [] : [go.line]),
       '',
       'Sandbox levels, from the weakest to the strongest. Each includes those before it.',
-      ...SANDBOX_LEVELS.flatMap((level) => levelLines(level, problems.get(level))),
+      ...SANDBOX_LEVELS.flatMap((level) =>
+        levelLines(level, { problem: problems.get(level), use: defaults.get(level) }),
+      ),
       '',
       'For instructors: docs/teachers/sandbox.md says what each level does not stop.',
     ],
@@ -135,9 +135,11 @@ export function diagnose(
 }
 
 /** Two lines about a sandbox level: whether it works, and what it protects against. */
-function levelLines(level: SandboxLevel, problem: string | undefined): readonly string[] {
+function levelLines(
+  level: SandboxLevel,
+  { problem, use }: Readonly<Record<'problem' | 'use', string | undefined>>,
+): readonly string[] {
   const state = problem === undefined ? 'works' : `does not work here: ${problem}`;
-  const use = DEFAULT_OF.get(level);
   const isWorkingDefault = use !== undefined && problem === undefined;
   const note = isWorkingDefault ? `, default for ${use}` : '';
   return [`  ${level}: ${state}${note}`, `      ${BUYS[level]}`];

@@ -7,7 +7,14 @@ import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 import { shellWord } from '../run/report/replay-hint.ts';
 import { needsClone } from './common/clone-only.ts';
-import { courseOption, labOption, saltOption, seedsOption, upTo } from './common/options.ts';
+import {
+  courseOption,
+  labOption,
+  publicSeedOption,
+  saltOption,
+  seedsOption,
+  upTo,
+} from './common/options.ts';
 import { print } from './common/terminal.ts';
 import { addStudents } from './init.ts';
 import { addSolution } from './kit/solution.ts';
@@ -30,7 +37,8 @@ function addGradescope(group: CommandUnknownOpts): void {
     .addOption(courseOption())
     .addOption(labOption())
     .addOption(seedsOption())
-    .addOption(saltOption())
+    .addOption(publicSeedOption())
+    .addOption(saltOption("secret word that selects the seeds (default: derived from the term's)"))
     .addOption(
       new Option(
         '--language <names...>',
@@ -39,10 +47,7 @@ function addGradescope(group: CommandUnknownOpts): void {
     )
     .option('--minutes <count>', 'time limit on the platform', upTo(40), 10)
     .option('--leaderboard', "show everybody's points to everybody")
-    .addHelpText(
-      'after',
-      '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A --salt <word>',
-    )
+    .addHelpText('after', '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A')
     .action(
       async ({ out, lab = [], leaderboard = false, course: courseFlag, language, ...options }) => {
         const { autograderZip } = await import('../publish/handout/autograder.ts');
@@ -53,9 +58,13 @@ function addGradescope(group: CommandUnknownOpts): void {
         const selected = selectLabs({ lab, from: labsOnOffer(course, { lab }) });
         const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
         checkOutput(out);
+        const { autograderSalt, saltOfTerm } = await import('../class/salt.ts');
+        const hasSeeds = options.seed !== undefined || options.salt !== undefined;
+        const term = dirname(course?.course.file ?? out);
+        const seeds = hasSeeds ? options : { ...options, salt: autograderSalt(saltOfTerm(term)) };
         await writeFile(
           out,
-          await autograderZip({ labs, course, languages: language, leaderboard, ...options }),
+          await autograderZip({ labs, course, languages: language, leaderboard, ...seeds }),
         );
         print([`The autograder is ${out}. Upload it in Gradescope under "Configure Autograder".`]);
         if (course?.course.labs.some(({ privateFiles }) => privateFiles.length > 0)) {

@@ -11,7 +11,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { ClassError } from '../class-error.ts';
 import { isGo, isText } from '../intake/code-files.ts';
-import { GROUP_MAX } from '../intake/list-match.ts';
+import { GROUP_MAX } from '../intake/partners.ts';
 import { printable } from '../intake/unreadable.ts';
 import { hasGroupName } from '../lists/canvas-groups.ts';
 import { grouped } from '../lists/match-rows.ts';

@@ -8,21 +8,20 @@
 
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
-import { CANVAS_GROUPS, canvasGroups } from '../lists/canvas-groups.ts';
+import { grouped } from '../lists/match-rows.ts';
 import { allIds } from '../upgrade/former-ids.ts';
+import { type ListedFacts, minuteOf } from '../uploads.ts';
 import { handedInClass } from './choose-owners.ts';
+import { layoutRemarks, matchRemarks, remark } from './cohort-remarks.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
-  GROUP_MAX,
-  idFor,
-  type MatchConflict,
+  isListedAs,
+  type ListMatching,
   tidied,
-  tutorialsIn,
   withClassList,
   withoutReplaced,
 } from './list-match.ts';
-import { ID_FIELDS, idKey, isSamePerson, namesakesOf } from './people.ts';
-import { PeopleIndex } from './people-index.ts';
+import { isSamePerson, keysOf } from './people.ts';
 import type { ClassSubmission, HandedInClass } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
@@ -32,6 +31,10 @@ export interface ClassSource {
   readonly folder: string;
   /** The class list, or `null`. */
   readonly list: readonly Person[] | null;
+  /** The times and due dates on that list, if it has any. */
+  readonly rows?: readonly ListedFacts[] | undefined;
+  /** True if the groups of the list hand in together, whatever the names of the uploads suggest. */
+  readonly hasTeams?: boolean;
   /** The attempt that counts, if an export has more than one. */
   readonly attempt: 'last' | 'best';
   /** The folder of the skeleton. */
@@ -47,160 +50,169 @@ export interface Cohort {
   close(): void;
 }
 
+/** The grading that a regrade builds on. */
+export interface EarlierCohort {
+  /** Each stays, unless its students have a new one. */
+  readonly submissions: readonly ClassSubmission[];
+  /** The rows that count if the new class list has none. */
+  readonly rows?: readonly ListedFacts[];
+  /** Keeps none of the submissions. They then only tell the times of unchanged and of replaced code. */
+  readonly isWholeClass?: boolean;
+}
+
 /**
  * Finds the submissions in the export, matches them to the class list, and chooses the attempts to grade.
  *
- * @param earlier - The submissions of an earlier grading. Each stays, unless its students have a new one.
- * @param begun - The submissions that a resumed grading has left ungraded. They stay in the same way.
- * @throws ClassError if there are no submissions.
+ * @param begun - The submissions that a resumed grading has left ungraded. They stay like those of an earlier one.
+ * @throws ClassError if there are no submissions, or if the last attempt of one is unknown.
  */
 export async function findCohort(
   source: ClassSource,
-  earlier: readonly ClassSubmission[] = [],
+  earlier: EarlierCohort = { submissions: [] },
   begun: readonly ClassSubmission[] = [],
 ): Promise<Cohort> {
-  const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
-  const handedIn = await handedInClass(source, list, earlier);
-  const { close } = handedIn;
-  const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
-  // Maps the ids of the new submissions to them, including the ids that an earlier release gave them.
-  const current = new Map(found.flatMap((one) => allIds(one, earlier).map((id) => [id, one])));
-  // Adds the earlier submissions whose ids the new export lacks.
-  const kept = new Map([...begun, ...earlier].map((one) => [one.id, one]));
-  const all = [...found, ...[...kept.values()].filter(({ id }) => !current.has(id))];
-  all.sort((one, other) => (one.id < other.id ? -1 : 1));
-  const matching: ListMatching =
-    list === null
-      ? { submissions: withoutReplaced(all), partners: [], conflicts: [], unknownGroups: [] }
-      : withClassList(all, list);
-  const { submissions } = matching;
-  if (found.length === 0) {
-    close();
+  const handedIn = await handedInClass(
+    source,
+    list,
+    earlier.isWholeClass ? [] : earlier.submissions,
+  );
+  try {
+    refuseUnclear(handedIn, source);
+    return {
+      ...cohortOf(handedIn, { ...source, list }, { ...earlier, begun }),
+      close: handedIn.close,
+    };
+  } catch (error) {
+    handedIn.close();
+    throw error;
+  }
+}
+
+/** Refuses a class in which no submission matches the class list. Everybody would have handed in nothing. */
+export function refuseUnmatched({ submissions, remarks }: Cohort, folder: string): void {
+  const uploads = submissions.filter(
+    ({ attempts, isUngraded }) => attempts.length > 0 || isUngraded,
+  );
+  if (uploads.some(({ match }) => match !== 'none')) return;
+  const advice = `no submission in ${folder} matches a student on the class list; give --roster the list of this assignment, or name its columns with --columns`;
+  throw new ClassError([advice, ...remarks].join('\n'));
+}
+
+function refuseUnclear({ submissions }: HandedInClass, { folder, attempt }: ClassSource): void {
+  if (submissions.length === 0) {
     throw new ClassError(
       `no submissions found in ${folder}; it must contain a folder or archive for each`,
     );
   }
+  for (const { id, attempts } of attempt === 'last' ? submissions : []) {
+    const time = attempts.find(
+      ({ submitted }) => submitted !== null && !isKnownTime(submitted),
+    )?.submitted;
+    if (attempts.length < 2 || !time) continue;
+    throw new ClassError(
+      `the last attempt of ${printable(id)} is unknown, because the time "${printable(time)}" cannot be read; export the submissions in English, remove the earlier attempts, or add --attempt best`,
+    );
+  }
+}
+
+function cohortOf(
+  handedIn: HandedInClass,
+  source: ClassSource,
+  earlier: EarlierCohort & { readonly begun: readonly ClassSubmission[] },
+): Omit<Cohort, 'close'> {
+  const { list, hasTeams = false } = source;
+  const { begun, isWholeClass } = earlier;
+  const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
+  // Maps the ids of the new submissions to them, including the ids that an earlier release gave them.
+  const current = new Map(
+    found.flatMap((one) => allIds(one, earlier.submissions).map((id) => [id, one])),
+  );
+  // Adds the earlier submissions whose ids the new export lacks.
+  const kept = new Map(
+    [...begun, ...(isWholeClass ? [] : earlier.submissions)].map((one) => [one.id, one]),
+  );
+  const all = [...found, ...[...kept.values()].filter(({ id }) => !current.has(id))];
+  all.sort((one, other) => (one.id < other.id ? -1 : 1));
+  const matching: ListMatching =
+    list === null
+      ? { submissions: withoutReplaced(all), partners: [], conflicts: [], isOtherAssignment: false }
+      : withClassList(all, list, { hasTeams, ignored: handedIn.ignored });
+
+  const hasOwnRows = source.rows !== undefined && !matching.isOtherAssignment;
+  const rowsOf = rowFinder(hasOwnRows ? source.rows : earlier.rows);
   const matchedEarlier =
-    list === null || earlier.length === 0 ? earlier : withClassList(earlier, list).submissions;
-  const graded = submissions.map((one) => {
-    // A submission replaces the earlier one with its id, and any earlier one of its students that has no successor.
-    const replaced = matchedEarlier.filter((old) => {
-      const successor = current.get(old.id);
-      if (successor !== undefined) return successor.id === one.id;
-      return !one.isEarlier && shareStudent(old, one);
-    });
-    return withCountingAttempts(one, replaced, attempt);
+    list === null
+      ? earlier.submissions
+      : withClassList(earlier.submissions, list, { hasTeams }).submissions;
+  const replacedBy = replacedFinder(matchedEarlier, current);
+  const submissions = matching.submissions.map((one) => {
+    const replaced = replacedBy(one);
+    const records = replaced.flatMap(({ attempts }) =>
+      attempts.flatMap(({ record }) => record ?? []),
+    );
+    const rows = rowsOf(one);
+    const counting = withCountingAttempts(one, isWholeClass ? [] : replaced, source.attempt);
+    return {
+      ...counting,
+      ...(rows.length > 0 && { rows }),
+      ...(records.length > 0 && { records }),
+    };
   });
+  const keptIds = submissions
+    .filter(({ isEarlier, isUngraded }) => isEarlier && !isUngraded)
+    .map(({ id }) => id);
   const remarks = [
     ...layoutRemarks(handedIn),
-    ...remark(
-      'Times that cannot be read, so the last attempt is unknown; use --attempt best, or export in English',
-      unreadableTimes(found),
-    ),
-    ...remark('Ignored, because it is not a submission', handedIn.ignored),
-    ...remark(
-      'Kept from the earlier grading; --whole-class drops them',
-      submissions
-        .filter(({ isEarlier, isUngraded }) => isEarlier && !isUngraded)
-        .map(({ id }) => id),
-    ),
-    ...matchRemarks(matching, list ?? []),
-    ...remark(
-      'The zip has these names in an unknown encoding, so their letters may be wrong; unpack the zip on the machine that packed it, or rename each to the login of its student',
-      submissions
-        .filter(({ id, match }) => handedIn.garbled.includes(id) && (list === null || match))
-        .map(({ id }) => id),
-    ),
+    ...remark('Kept from the earlier grading; --whole-class drops them', keptIds),
+    ...(source.rows !== undefined && !hasOwnRows
+      ? [
+          'The class list is the worksheet of another assignment, so its times and extensions do not count.',
+        ]
+      : []),
+    ...matchRemarks(matching, list, handedIn),
   ];
-  return { submissions: graded, remarks, close };
+  return { submissions, remarks };
 }
 
-type ListMatching = ReturnType<typeof withClassList>;
-
-/** The lines about submissions whose students are unknown or doubtful, and about groups. */
-function matchRemarks(
-  { submissions, partners, conflicts, unknownGroups }: ListMatching,
-  list: readonly Person[],
-): readonly string[] {
-  const undisputed = submissions.filter(({ id }) => !conflicts.some((one) => one.id === id));
-  const strangers = undisputed.filter(({ match }) => match === 'none').map(({ id }) => id);
-  const guesses = submissions
-    .filter(({ match }) => match === 'partial')
-    .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
-  const hasAbsent = submissions.some(({ attempts }) => attempts.length === 0);
-  return [
-    ...conflicts.map(describeConflict),
-    ...remark('Not on the class list', strangers),
-    ...remark(
-      "These may be groups, so students without a submission get no grade; use Moodle's grading worksheet as --roster, or remove them",
-      unknownGroups,
-    ),
-    ...remark(`These ${CANVAS_GROUPS}`, hasAbsent ? canvasGroups(submissions) : []),
-    ...remark(
-      'Several students have the name of these; rename each submission to the login of its student',
-      namesakesAmong(submissions, list),
-    ),
-    ...remark('Matched to the class list by a part of the name; check these', guesses),
-    ...remark("Group members who get the points of a partner's submission", partners),
-    ...remark(`Groups with more than ${GROUP_MAX} members share no points`, tutorialsIn(list)),
-    ...remark('Several submissions from the same student; keep only one', doublesIn(undisputed)),
-  ];
+/** The texts by which a person can be looked up. The caller must still compare what it finds. */
+function lookUpKeys(person: Person): readonly string[] {
+  return [...keysOf(person).ids, person.name].filter((key) => key !== undefined);
 }
 
-/** Returns the id and the time of each submission with a time that could not be read. */
-function unreadableTimes(all: readonly ClassSubmission[]): readonly string[] {
-  return all.flatMap(({ id, attempts }) => {
-    const time = attempts.find(({ submitted }) => submitted !== null && !isKnownTime(submitted));
-    return time === undefined ? [] : `${id} (${time.submitted})`;
-  });
+/** Returns a function that finds the row of each student of a submission. Of several rows, the latest counts. */
+function rowFinder(
+  rows: readonly ListedFacts[] = [],
+): (submission: ClassSubmission) => readonly ListedFacts[] {
+  const withKey = grouped(rows, ({ person }) => lookUpKeys(person));
+  const minute = ({ submitted }: ListedFacts): number => minuteOf(submitted) || 0;
+  return ({ people, match }) =>
+    (match === 'none' ? [] : people).flatMap((person) => {
+      const own = lookUpKeys(person)
+        .flatMap(withKey)
+        .filter((row) => isListedAs(person, row.person));
+      const [latest] = own.sort((one, other) => minute(other) - minute(one));
+      return latest === undefined ? [] : { ...latest, person };
+    });
 }
 
-function describeConflict({ id, record, people }: MatchConflict): string {
-  const fieldsOf = ({ group: _, ...person }: Person): string =>
-    printable(Object.values(person).join(' | '));
-  return `${printable(id)} (${fieldsOf(record)}) names several students on the class list: ${people.map(fieldsOf).join(' and ')}. It counts for none of them, so they may appear to have handed in nothing. Correct the list or the export.`;
-}
-
-/** The lines about the places of the submissions in the export, and about their owners. */
-function layoutRemarks({
-  guessedPlace,
-  nested,
-  ownerList,
-  repeaters,
-  submissions,
-}: HandedInClass): readonly string[] {
-  // If the owner list has only names and no ids, several uploads may be from different students with one name.
-  const repeated = submissions.filter(({ people, attempts }) => {
-    const hasOnlyNames = ownerList !== '' && people.flatMap(keysOf).length === 0;
-    if (!hasOnlyNames) return false;
-    return attempts.length > 1 || repeaters.some(({ name }) => name === people[0]?.name);
-  });
-  return [
-    ...remark('Found the submissions in this folder', [guessedPlace].filter(Boolean)),
-    ...remark('Took the owners of the files from this list', [ownerList].filter(Boolean)),
-    ...remark(
-      'Several uploads count as attempts of one student; if they are from namesakes, rename each file to the login of its student',
-      repeated.map(({ id }) => id),
-    ),
-    ...remark(
-      'Counted as one submission, but may hold several students; if so, move them up',
-      nested,
-    ),
-  ];
-}
-
-/** Returns the submissions without an id that match nobody, although their name is on the class list. */
-function namesakesAmong(
-  all: readonly ClassSubmission[],
-  list: readonly Person[],
-): readonly string[] {
-  const index = new PeopleIndex(list);
-  const isListed = (name: string): boolean => namesakesOf(name, index.near({ name })).length > 0;
-  return all
-    .filter(({ match, people }) => match === 'none' && people.flatMap(keysOf).length === 0)
-    .filter(({ id, people }) => isListed(people[0]?.name ?? id))
-    .map(({ id }) => id);
+/**
+ * Returns a function that finds the earlier submissions that a new one replaces: the one with its id, and any other of
+ * its students that has no successor.
+ *
+ * @param current - The new submissions by their ids, also by former ones.
+ */
+function replacedFinder(
+  earlier: readonly ClassSubmission[],
+  current: ReadonlyMap<string, ClassSubmission>,
+): (submission: ClassSubmission) => readonly ClassSubmission[] {
+  const succeededBy = grouped(earlier, ({ id }) => [current.get(id)?.id ?? '']);
+  const orphans = earlier.filter(({ id }) => !current.has(id));
+  const withKey = grouped(orphans, ({ people }) => people.flatMap(lookUpKeys));
+  return (one) => {
+    const near = one.isEarlier ? [] : one.people.flatMap(lookUpKeys).flatMap(withKey);
+    return [...new Set([...near.filter((old) => shareStudent(old, one)), ...succeededBy(one.id)])];
+  };
 }
 
 /**
@@ -259,32 +271,4 @@ function withCountingAttempts(
         : isLate === false && first.isLate,
     );
   return { ...submission, canvasFile, attempts: [...older, ...others, { ...last, before }] };
-}
-
-const NAMES_SHOWN = 50;
-
-/** One line about the names, or no line if there are none. */
-function remark(text: string, names: readonly string[]): readonly string[] {
-  if (names.length === 0) return [];
-  const rest = names.length - NAMES_SHOWN;
-  const shown = names.slice(0, NAMES_SHOWN).map(printable).join(', ');
-  return [`${text}: ${shown}${rest > 0 ? ` and ${rest} more` : ''}.`];
-}
-
-/** Returns a text such as `bob + bob (1)` for each person with several submissions. */
-function doublesIn(all: readonly ClassSubmission[]): readonly string[] {
-  const owners = new Map<string, Set<string>>();
-  for (const { id, people } of all) {
-    for (const key of people.flatMap(keysOf))
-      owners.set(key, (owners.get(key) ?? new Set()).add(id));
-  }
-  const doubles = [...owners.values()].filter(({ size }) => size > 1);
-  return [...new Set(doubles.map((ids) => [...ids].join(' + ')))];
-}
-
-/** Returns the fields that identify a person, as `isSamePerson` compares them. */
-function keysOf(person: Person): readonly string[] {
-  return ID_FIELDS.flatMap((field) =>
-    person[field] === undefined ? [] : `${field} ${idKey(person[field])}`,
-  );
 }

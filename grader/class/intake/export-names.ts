@@ -111,8 +111,8 @@ function withoutSharedIds(names: ReadonlyMap<string, ExportName>): ReadonlyMap<s
  * Separates the login that some Brightspace sites put before a name, as in `lovead01 Ada Lovelace`. Returns no field if
  * the first word is no login.
  */
-export function splitLogin(text = '', logins: { test(word: string): boolean }): Person {
-  const [, login = '', name = ''] = /^(\S+) (.+)$/s.exec(text) ?? [];
+export function splitLogin(text: string | undefined, logins: RegExp): Person {
+  const [, login = '', name = ''] = /^(\S+) (.+)$/s.exec(text ?? '') ?? [];
   return logins.test(login) ? { login, name } : {};
 }
 

@@ -52,7 +52,7 @@ describe('a file that was named by hand', () => {
 
   it('is named in a remark if it has a strange word', async () => {
     expect((await handIn('Bob Jones')).remarks).toEqual([
-      'Matched to the class list by a part of the name; check these: Bob Jones → Bob Cole.',
+      'Matched by a part of the name, so these get no grade; rename each to the login of its student, or remove it: Bob Jones → Bob Cole.',
     ]);
     expect((await handIn('bob_lab2a_final (1)')).remarks).toEqual([]);
   });
@@ -220,7 +220,9 @@ Gus,7,gus,
       `login,group\n${rows.join('')}`,
     );
     expect(logins).toMatchObject({ bo: ['bo', 0], fay: ['fay', 0] });
-    expect(remarks).toContain('Groups with more than 5 members share no points: Monday.');
+    expect(remarks).toContain(
+      "Groups with more than 5 members do not share one member's points: Monday.",
+    );
   });
 
   it.each(['ada', 'red'])('each member of %s once, even with two rows', async (name) => {

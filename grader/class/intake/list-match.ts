@@ -6,7 +6,10 @@
  * searched for the students' names and ids. Unclear cases are marked, see `DoubtfulMatch`.
  */
 import { PERSON_FIELDS, type Person } from '../formats/person.ts';
+import { grouped } from '../lists/match-rows.ts';
+import { splitLogin } from './export-names.ts';
 import { foreignNumbers, moodleGroups } from './moodle-groups.ts';
+import { isOfUnknownGroup, partnershipsIn, tutorialsIn } from './partners.ts';
 import {
   contains,
   defined,
@@ -19,7 +22,7 @@ import {
   wordsOf,
 } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
-import { type ClassSubmission, idOf } from './submissions.ts';
+import { type ClassSubmission, type Contest, idOf } from './submissions.ts';
 
 /** Returns a class list with one row for each student, and one spelling for each group. */
 export function tidied(list: readonly Person[]): readonly Person[] {
@@ -48,7 +51,7 @@ export function repeatedIn(list: readonly Person[]): ReadonlyMap<Person, Person>
 }
 
 /** Gives each group its first spelling in the list, so that `Team 1` and `team1` are one group. */
-function withSameGroupNames(list: readonly Person[]): readonly Person[] {
+export function withSameGroupNames(list: readonly Person[]): readonly Person[] {
   const spellings = new Map<string, string>();
   return list.map((person) => {
     if (person.group === undefined) return person;
@@ -62,17 +65,6 @@ function withSameGroupNames(list: readonly Person[]): readonly Person[] {
     spellings.set(key, group);
     return { ...person, group };
   });
-}
-
-/** The maximum size of a group that shares a submission. Platforms also call tutorial sections "groups". */
-export const GROUP_MAX = 5;
-
-/** Returns the groups that are too large to share a submission. They are taken for tutorial sections. */
-export function tutorialsIn(list: readonly Person[]): readonly string[] {
-  return moreOftenThan(
-    GROUP_MAX,
-    list.flatMap(({ group }) => group ?? []),
-  );
 }
 
 /** Returns the texts that occur more often than `most`. */
@@ -90,18 +82,28 @@ export interface MatchConflict {
   readonly people: readonly Person[];
 }
 
-/** Adds the people who handed in nothing, and fills in everybody else's details from the class list. */
-export function withClassList(
-  submissions: readonly ClassSubmission[],
-  list: readonly Person[],
-): {
+export interface ListMatching {
   readonly submissions: readonly ClassSubmission[];
   /** The people who handed in nothing themselves, and were added to the submission of their group. */
   readonly partners: readonly string[];
   readonly conflicts: readonly MatchConflict[];
-  /** The names of the submissions that seem to be from groups which the list lacks. */
-  readonly unknownGroups: readonly string[];
-} {
+  /** True if the list is Moodle's worksheet of another assignment than the export's. */
+  readonly isOtherAssignment: boolean;
+}
+
+/**
+ * Adds the people who handed in nothing, and fills in everybody else's details from the class list.
+ *
+ * @param options - See `ClassSource` for `hasTeams`, and `HandedInClass` for `ignored`.
+ */
+export function withClassList(
+  submissions: readonly ClassSubmission[],
+  list: readonly Person[],
+  {
+    hasTeams = false,
+    ignored = [],
+  }: { readonly hasTeams?: boolean; readonly ignored?: readonly string[] } = {},
+): ListMatching {
   const tutorials = tutorialsIn(list);
   const inTeams = list.filter(({ group }) => group !== undefined && !tutorials.includes(group));
   const groups = moodleGroups(submissions, list);
@@ -130,10 +132,6 @@ export function withClassList(
     exportHasGroups: groups.size > 0,
     listHasTeams: inTeams.length > 0,
   });
-  // These people may have a part in a submission that does not count for them. Anybody may be in an unknown group.
-  const contested = new Set(
-    unknownGroups.length > 0 ? listed : conflicts.flatMap(({ people }) => people),
-  );
 
   // Finds the people on the list who have no part in any submission.
   const present = new PeopleIndex(
@@ -144,22 +142,35 @@ export function withClassList(
   const missing = listed.filter(
     (person) => !present.near(person).some((one) => isListedAs(one, person)),
   );
-  // A missing person joins the submission of their group if it has one, and otherwise gets an empty submission.
-  const shared = withPartners(
-    known,
-    missing.filter(({ group }) => group !== undefined && !tutorials.includes(group)),
-  );
-  const people = new Set(shared.flatMap((submission) => submission.people));
-  const partners = missing.filter((person) => people.has(person));
+  // A missing person joins the submission of their group, or else gets an empty submission.
+  const partnershipOf = partnershipsIn(known, listed, hasTeams);
+  const partners = missing.filter((person) => partnershipOf(person)?.isShared);
+  const partnersOf = grouped(partners, (person) => [partnershipOf(person)?.upload]);
+  const shared = known.map((one): ClassSubmission => {
+    const whole = { ...one, people: [...one.people, ...partnersOf(one)] };
+    const isUnknown =
+      unknownGroups.includes(one.id) || (one.match !== 'none' && isOfUnknownGroup(whole));
+    return isUnknown ? { ...whole, hasUnknownMembers: true } : whole;
+  });
+  const ignoredOf = grouped(ignored, (path) => [findPerson(path, {}, context.list.near({}, path))]);
+  const contestOf = (person: Person): Contest | undefined => {
+    const uploads: readonly (readonly [Contest['kind'], string | undefined])[] = [
+      ['conflict', conflicts.find(({ people }) => people.includes(person))?.id],
+      ['group', unknownGroups[0]],
+      ['partner', partnershipOf(person)?.upload.id],
+      ['ignored', ignoredOf(person)[0]],
+    ];
+    return uploads.flatMap(([kind, upload]) => (upload === undefined ? [] : { kind, upload }))[0];
+  };
   const ids = new Set(known.map(({ id }) => id));
   const absent = emptySubmissions(
-    missing.filter((person) => !people.has(person) && !ids.has(idOf(idFor(person)))),
-  ).map(
-    (one): ClassSubmission =>
-      one.people.some((person) => contested.has(person)) ? { ...one, match: 'contested' } : one,
-  );
+    missing.filter((person) => !partnershipOf(person)?.isShared && !ids.has(idOf(idFor(person)))),
+  ).map((one): ClassSubmission => {
+    const [contest] = one.people.map(contestOf);
+    return contest === undefined ? one : { ...one, match: 'contested', contest };
+  });
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
-  return { submissions: all, partners: partners.map(idFor), conflicts, unknownGroups };
+  return { submissions: all, partners: partners.map(idFor), conflicts, isOtherAssignment };
 }
 
 /** Returns the export's records that name several people on the list. */
@@ -225,7 +236,7 @@ function emptySubmissions(people: readonly Person[]): readonly ClassSubmission[]
 }
 
 /** True if the first record was filled in from the second, or if both share an id. */
-function isListedAs(one: Person, listed: Person): boolean {
+export function isListedAs(one: Person, listed: Person): boolean {
   return (
     isSamePerson(one, listed) ||
     PERSON_FIELDS.every((field) => (listed[field] ?? one[field]) === one[field])
@@ -266,13 +277,15 @@ function matched(
     .map((name) => ({ name, person: defined({}) }));
   const named = people.length === 0 ? typed : people.map((person) => ({ name: id, person }));
   const matches = named.map(({ name, person }) => {
-    const listed = findPerson(name, person, candidatesFor(person, name, list));
+    const listed =
+      findPerson(name, person, candidatesFor(person, name, list)) ??
+      findByLoginAndName(person, list);
     // A name that two people in the export have does not say which of them is on the list.
     const isGuess =
       listed !== undefined &&
       !isSamePerson(person, listed) &&
       namesakesOf(person.name ?? '', exported.near(person)).length > 1;
-    return { person, listed: isGuess ? undefined : listed };
+    return { name, person, listed: isGuess ? undefined : listed };
   });
   if (matches.every(({ listed }) => listed === undefined)) {
     // No student matches, so the submission may be named after a group.
@@ -283,9 +296,24 @@ function matched(
     listed === undefined ? person : { ...person, ...listed },
   );
   const filled = { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
-  return people.length === 0 && isDoubtful(filled, common)
-    ? { ...filled, match: 'partial' }
-    : filled;
+  if (people.length > 0) return filled;
+  // In `ada+bbo`, the second name may be that of a missing student.
+  const hasUnknown = matches.some(
+    ({ name, listed }) => listed === undefined && hasStrangeWord(wordsOf(name), common),
+  );
+  return {
+    ...filled,
+    ...(isDoubtful(filled, common) && { match: 'partial' }),
+    ...(hasUnknown && { hasUnknownMembers: true }),
+  };
+}
+
+/** Finds the student for a name such as `alove Ada Lovelace`, which some Brightspace sites write. */
+function findByLoginAndName(record: Person, list: PeopleIndex): Person | undefined {
+  const { login = '', name = '' } = splitLogin(record.name, /./);
+  return namesakesOf(name, list.near({ name })).find((one) =>
+    isSamePerson({ login, student: login }, one),
+  );
 }
 
 /**
@@ -325,10 +353,14 @@ function commonWords(all: readonly ClassSubmission[]): ReadonlySet<string> {
  * example, `Bob Jones` matches Bob Smith, whose login is `bob`, but is probably somebody else.
  */
 function isDoubtful({ id, people }: ClassSubmission, common: ReadonlySet<string>): boolean {
-  const isStrange = (word: string): boolean => !USUAL_WORD.test(word) && !common.has(word);
   return (
-    people.some((person) => isWeakMatch(id, person)) && otherWordsIn(id, people).some(isStrange)
+    people.some((person) => isWeakMatch(id, person)) &&
+    hasStrangeWord(otherWordsIn(id, people), common)
   );
+}
+
+function hasStrangeWord(words: readonly string[], common: ReadonlySet<string>): boolean {
+  return words.some((word) => !USUAL_WORD.test(word) && !common.has(word));
 }
 
 /** True for the names `lab-raft-red`, `Red` and, from Canvas, `red`, if the group is called `Red`. */
@@ -338,22 +370,6 @@ function isNamed({ id, people }: ClassSubmission, group: string): boolean {
   if (letters(person?.name ?? id) === letters(group)) return true;
   // `Anna Red` from a platform is not in the group `Red`. A group called `2` would also match `lab-2-ada`.
   return person === undefined && /\p{L}/u.test(group) && contains(id, group);
-}
-
-/** Adds the members of a group who handed in nothing to the group's submission, if it has only one. */
-function withPartners(
-  known: readonly ClassSubmission[],
-  missing: readonly Person[],
-): readonly ClassSubmission[] {
-  // For each missing person, the submission to join.
-  const owners = missing.map(({ group }) => {
-    const [only, other] = known.filter(({ people }) => people.some((one) => one.group === group));
-    return other === undefined ? only : undefined;
-  });
-  return known.map((submission) => {
-    const partners = missing.filter((_, at) => owners[at] === submission);
-    return { ...submission, people: [...submission.people, ...partners] };
-  });
 }
 
 /** Returns the name that this person's submission would have, so that a late submission keeps the same id. */

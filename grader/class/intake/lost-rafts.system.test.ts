@@ -173,17 +173,13 @@ describe('a later upload without a Raft', () => {
     const source = { list: null, attempt: 'last' } as const;
     const folderAt = (time: string, files: Files) => onDisk(under(`1-9 - Al - ${time}`, files));
     const first = await findCohort({ ...source, folder: folderAt(early, raft('a')) });
-    const second = await findCohort(
-      { ...source, folder: folderAt(late, report) },
-      first.submissions,
-    );
+    const second = await findCohort({ ...source, folder: folderAt(late, report) }, first);
     const programs = await buildPrograms();
     const options = { programs, sandbox: 'process', skeleton: new Set<string>() } as const;
     const attempt = second.submissions[0]?.attempts[0] ?? null;
     expect(await withOpen(attempt, options, async (open) => open)).toMatchObject({
       problem: null,
-      hasSkippedUpload: true,
-      submitted: '2026-11-30T20:05:00',
+      fallback: { submitted: '2026-11-30T20:05:00' },
     });
   });
 });
@@ -198,10 +194,12 @@ it('a regrade replaces the Brightspace submission that version 0.3.2 named by on
   const folder = onDisk(
     zipsAt('1-9 - Al - 30 okt, 2026 2215/a.zip', '2-9 - Bo - 30 okt, 2026 2215/a.zip'),
   );
-  const { submissions } = await findCohort({ folder, list: null, attempt: 'last' }, [
-    earlier('Al_9', '2026-00-30T22:15:00'),
-    earlier('Bo_9', '2026-10-29T10:00:00'),
-  ]);
+  const { submissions } = await findCohort(
+    { folder, list: null, attempt: 'last' },
+    {
+      submissions: [earlier('Al_9', '2026-00-30T22:15:00'), earlier('Bo_9', '2026-10-29T10:00:00')],
+    },
+  );
   expect(submissions.map(({ id }) => id)).toEqual(['Al_1-9', 'Bo_2-9', 'Bo_9']);
 });
 

@@ -42,8 +42,9 @@ interface ReaderDesk {
   readonly folder: string;
 }
 
-/** The time and the late mark are those of the attempt that the Raft is from. */
-export interface OpenSubmission extends OpenedFiles, Pick<Attempt, 'submitted' | 'isLate'> {
+export interface OpenSubmission extends OpenedFiles {
+  /** If the attempt has no Raft, the earlier one that the Raft is from. */
+  readonly fallback?: Attempt;
   /** A temporary folder with the parts that are graded, and nothing else. */
   readonly path: string;
   /** A reader that may read this folder. */
@@ -52,7 +53,7 @@ export interface OpenSubmission extends OpenedFiles, Pick<Attempt, 'submitted' |
 
 /** Returns a hash that covers the code of every attempt. */
 export async function hashOf(
-  { attempts }: ClassSubmission,
+  { attempts }: Pick<ClassSubmission, 'attempts'>,
   opener: OpeningOptions,
 ): Promise<string> {
   const hashes: string[] = [];
@@ -64,7 +65,7 @@ export async function hashOf(
 }
 
 /** An attempt, or just files. */
-type Openable = Pick<Attempt, 'files'> & Partial<Attempt>;
+type Openable = Pick<Attempt, 'files' | 'before'>;
 
 /**
  * Searches an attempt for a Raft. If it has none, searches the attempts before it. The files and the reader exist until
@@ -85,16 +86,8 @@ export async function withOpen<T>(
   const openOne = async (one: Openable | null): Promise<OpenSubmission> => {
     const path = join(await mkdtemp(join(desk.folder, 'attempt-')), 'raft');
     await mkdir(path);
-    const { submitted = null, isLate = null, hasSkippedUpload } = one ?? {};
     const opened = await open(one, { reader, path, skeleton, chosen, labs, coversAllFiles });
-    return {
-      ...opened,
-      path,
-      reader,
-      submitted,
-      isLate,
-      ...(hasSkippedUpload && { hasSkippedUpload }),
-    };
+    return { ...opened, path, reader };
   };
   const last = await openOne(attempt);
   const problem = lackOf(last);
@@ -108,7 +101,7 @@ export async function withOpen<T>(
         ...earlier,
         hash: `${earlier.hash}+${last.hash}`,
         notes,
-        hasSkippedUpload: true,
+        fallback: one,
       });
     }
     await remove(dirname(earlier.path));

@@ -6,7 +6,9 @@
 import { createHash } from 'node:crypto';
 import { visible } from '../../run/report/visible.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
+import type { SubmissionRecord } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
+import type { ListedFacts, UploadTime } from '../uploads.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, canvasFileOf, filesOf, isLateAttempt, type Part } from './attempts.ts';
 import type { ClassEntry } from './class-entries.ts';
@@ -26,6 +28,13 @@ export interface ClassSubmission {
   readonly exported?: readonly Person[];
   /** Absent without a class list, and if the list clearly names the people. */
   readonly match?: DoubtfulMatch;
+  readonly contest?: Contest;
+  /** Set if the upload seems to be that of a group, and the class list lacks some of its members. */
+  readonly hasUnknownMembers?: true;
+  /** The rows of its people on the class list. Their time is that of the student's last upload. */
+  readonly rows?: readonly ListedFacts[];
+  /** In a regrade, the records of the same students in the earlier grading, oldest first. */
+  readonly records?: readonly SubmissionRecord[];
   /** Set in a regrade, if the submission is from the earlier grading and not from the new export. */
   readonly isEarlier?: true;
   /** Set if the earlier grading has neither a grade nor the code of the submission. It then has no attempts. */
@@ -38,18 +47,23 @@ export interface ClassSubmission {
 
 /**
  * `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand.
- * `contested`: the student has no submission, but is one of several people whom the fields of a submission name,
- * or may be in a group that the list lacks.
+ * `contested`: the student has no submission, but may have a part in an upload, see `Contest`.
  */
 export type DoubtfulMatch = 'none' | 'partial' | 'contested';
 
-export interface Attempt {
-  /** The time of the submission, if the export has it. Some platforms leave out the time zone. */
-  readonly submitted: string | null;
-  /** `null` if the platform does not say. */
-  readonly isLate: boolean | null;
-  /** Set if an earlier grading took this attempt in place of a later upload. */
-  readonly hasSkippedUpload?: true;
+/** An upload that may be that of a student without a submission. */
+export interface Contest {
+  /**
+   * `conflict`: its fields name this student and another one. `group`: it is from a group that the class list lacks.
+   * `partner`: it is from a member of the student's group. `ignored`: it has the student's name, but is no code or archive.
+   */
+  readonly kind: 'conflict' | 'group' | 'partner' | 'ignored';
+  readonly upload: string;
+}
+
+export interface Attempt extends UploadTime {
+  /** Set if the attempt is the stored code of an earlier grading. */
+  readonly record?: SubmissionRecord;
   files(): Promise<readonly HandedInFile[]>;
   /** The attempts that are tried if this one has no Raft, newest first. */
   readonly before?: readonly Attempt[];

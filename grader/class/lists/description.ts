@@ -5,10 +5,16 @@ import { repeatedIn } from '../intake/list-match.ts';
 import { printable } from '../intake/unreadable.ts';
 import { allMatch, filledCells, NAME_WORDS } from './cells.ts';
 import type { ClassList } from './class-list.ts';
-import { columnName, columnsOf } from './columns.ts';
+import { type ColumnChoice, columnName, columnsOf } from './columns.ts';
 import type { ListColumn } from './layout.ts';
 import { inQuotes, type TableRow } from './table.ts';
 import { refuseUncalculated } from './uncalculated.ts';
+
+export interface ListOptions {
+  readonly columns?: ColumnChoice | undefined;
+  /** Gets the lines that say how the list was read. */
+  readonly print?: (line: string) => void;
+}
 
 const SHOWN_MAX = 12;
 

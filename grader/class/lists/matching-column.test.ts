@@ -4,7 +4,7 @@ import { readListOfClass } from './read-list.ts';
 async function firstOf(text: string, ...ids: readonly string[]) {
   const attempts = [{ submitted: null, isLate: null, files: async () => [] }];
   const submissions = async () => ids.map((id) => ({ id, people: [], attempts }));
-  return (await readListOfClass(Buffer.from(text), 'list.csv', { submissions }))[0]?.person;
+  return (await readListOfClass(Buffer.from(text), 'list.csv', { submissions })).list[0];
 }
 
 it.each([

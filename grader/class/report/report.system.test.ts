@@ -36,6 +36,8 @@ const manifest: Manifest = {
   labs: [],
   shard: null,
   regrade: null,
+  courseFile: null,
+  replaces: [],
 };
 
 const all = [

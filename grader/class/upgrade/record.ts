@@ -1,5 +1,6 @@
 /** Reads the `submission.json` of any release as today's record. */
 import type { SubmissionRecord } from '../directory.ts';
+import { isOfUnknownGroup } from '../intake/partners.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
 
 /** A record of any version. */
@@ -8,7 +9,7 @@ type StoredRecord = Partial<SubmissionRecord> & { readonly version: number };
 const CHAIN: UpgradeChain<StoredRecord> = [
   markLostAttempts, // Version 2 adds `attempt` and `attempts`.
   unchanged, // Version 3 adds `canvasFile`.
-  withAllFields, // Version 4 always has the fields that release 0.1.0 lacked.
+  (record) => withUploadFacts(withAllFields(record)), // Version 4 always has the fields that release 0.1.0 lacked, and adds those of uploads.ts.
 ];
 
 /** The version that the kit writes. */
@@ -39,6 +40,18 @@ function withAllFields(record: StoredRecord): StoredRecord {
     ...record,
     ...(record.unreadable === undefined && { coversAllFiles: true }),
   };
+}
+
+/** Derives the facts that earlier releases only printed, or left to the gradebook. */
+function withUploadFacts(record: StoredRecord): StoredRecord {
+  const { people = [], exported = [], match, hasSkippedUpload, attempt, attempts } = record;
+  const hasLaterUpload = hasSkippedUpload === true || attempt !== attempts;
+  // An unknown group of Moodle kept only the name of its folder.
+  const isMoodleGroup =
+    match === 'none' && exported[0]?.moodle !== undefined && people[0]?.moodle === undefined;
+  const hasUnknownMembers = isMoodleGroup || isOfUnknownGroup({ people, exported });
+  const facts = { listed: [], earlier: [], later: hasLaterUpload ? [null] : [] };
+  return { ...record, ...facts, ...(hasUnknownMembers && { hasUnknownMembers }) };
 }
 
 /** With `--attempt best`, version 1 has the hashes of all attempts, joined by hyphens, but the grade of only one. */

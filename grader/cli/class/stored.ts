@@ -1,6 +1,7 @@
 /** The commands of `raft-lab class` that work on stored results, and play nothing. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ResultsDirectory } from '../../class/directory.ts';
+import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { UsageError } from '../command-line.ts';
 import { courseOption } from '../common/options.ts';
@@ -27,6 +28,17 @@ export async function openEarlier(
   return classes;
 }
 
+/** Opens the course of a command on stored results, see `courseFileFor`. */
+async function openCourseOf(
+  results: string,
+  named: string | undefined,
+): Promise<AppliedCourse | null> {
+  const { ResultsDirectory } = await import('../../class/directory.ts');
+  const { openCourseOfResults } = await import('../common/course.ts');
+  const { courseFileFor } = await import('./settings.ts');
+  return openCourseOfResults(courseFileFor(named, await ResultsDirectory.open(results)));
+}
+
 export function addRescore(group: CommandUnknownOpts): void {
   group
     .command('rescore')
@@ -39,14 +51,16 @@ export function addRescore(group: CommandUnknownOpts): void {
     .addHelpText('after', '\nExample:\n  npx raft-lab class rescore results --out results-2')
     .action(async (results, { out, course: courseFlag }) => {
       const { rescore } = await import('../../class/merge.ts');
-      const { openCourseOfResults } = await import('../common/course.ts');
       const { openResults } = await import('../common/stored-results.ts');
-      const course = await openCourseOfResults(courseFlag);
+      const course = await openCourseOf(results, courseFlag);
       if (course === null) {
         throw new UsageError('There is no course.yaml here. Name the file: --course <file>');
       }
       const earlierClasses = await openEarlier(undefined, [results]);
-      const count = await rescore(await openResults(results, course), out, { earlierClasses });
+      const count = await rescore(await openResults(results, course), out, {
+        course,
+        earlierClasses,
+      });
       print([
         `Rescored ${counted(count, 'submission')}. See ${out}/report.html and ${out}/grades.csv.`,
       ]);
@@ -68,8 +82,7 @@ export function addMerge(group: CommandUnknownOpts): void {
     )
     .action(async (parts, { out, earlier, course: courseFlag }) => {
       const { merge } = await import('../../class/merge.ts');
-      const { openCourseOfResults } = await import('../common/course.ts');
-      const course = await openCourseOfResults(courseFlag);
+      const course = await openCourseOf(parts[0] ?? '', courseFlag);
       const count = await merge(parts, out, {
         course,
         earlierClasses: await openEarlier(earlier, parts),
@@ -118,11 +131,10 @@ Examples:
   npx raft-lab class report results --earlier ../2025/results`,
     )
     .action(async (paths, { earlier, course: courseFlag }) => {
-      const { openCourseOfResults } = await import('../common/course.ts');
       const { openResults } = await import('../common/stored-results.ts');
       const { isRescored } = await import('../../class/rescored.ts');
       const { writeSummaries } = await import('../../class/summaries.ts');
-      const course = await openCourseOfResults(courseFlag);
+      const course = await openCourseOf(paths.at(-1) ?? '', courseFlag);
       const directories = await Promise.all(paths.map((path) => openResults(path, course)));
       const last = directories.at(-1);
       if (last === undefined) return;

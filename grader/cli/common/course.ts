@@ -71,7 +71,7 @@ export function languageOf(course: Course | null | undefined): SkeletonLanguage 
   throw new UsageError(`In ${course?.file}, each student chooses a language. Add ${choices}.`);
 }
 
-function usualCourseFile(): string | undefined {
+export function usualCourseFile(): string | undefined {
   return courseFileIn('.') ?? courseFileIn(inProject('.'));
 }
 

@@ -1,13 +1,13 @@
 /** The options that say how to read a list of students. */
 import { Option } from '@commander-js/extra-typings';
 import type { ResultsDirectory } from '../../class/directory.ts';
-import type { Person } from '../../class/formats/person.ts';
+import type { ClassSource } from '../../class/intake/cohort.ts';
 import type { ColumnChoice } from '../../class/lists/columns.ts';
 import { LIST_FIELDS, type ListField } from '../../class/lists/headings.ts';
 import { UsageError } from '../command-line.ts';
 
 export const listOption = () =>
-  new Option('--roster <csv>', 'class list (CSV or .xlsx); adds students who handed in nothing');
+  new Option('--roster <csv>', 'class list (CSV or .xlsx); its times and extensions are recorded');
 
 export const encodingOption = () =>
   new Option('--encoding <name>', 'encoding of a list that is not in UTF-8, such as windows-1252');
@@ -41,10 +41,10 @@ export async function readList(path: string, encoding: string | undefined): Prom
   return asCsv(await read(path), path, { encoding, print: console.error });
 }
 
-interface RosterOptions {
-  readonly roster: string | undefined;
-  readonly columns: readonly string[] | undefined;
-  readonly encoding: string | undefined;
+export interface RosterOptions {
+  readonly roster?: string;
+  readonly columns?: readonly string[];
+  readonly encoding?: string;
 }
 
 /**
@@ -56,7 +56,7 @@ export async function readRoster(
   { roster, columns, encoding }: RosterOptions,
   folder: string,
   from?: ResultsDirectory,
-): Promise<readonly Person[] | null> {
+): Promise<Pick<ClassSource, 'list' | 'rows' | 'hasTeams'> | null> {
   if (roster === undefined) {
     if (columns === undefined && encoding === undefined) return null;
     const option = columns === undefined ? '--encoding' : '--columns';
@@ -69,9 +69,9 @@ export async function readRoster(
   const submissions = async () => {
     const found = await findSubmissions(folder);
     found.close();
-    return [...found.submissions, ...(from === undefined ? [] : await submissionsOf(from))];
+    return [...found.submissions, ...(from === undefined ? [] : await submissionsOf(from, true))];
   };
   const options = { columns: columnChoice(columns), print: console.log, submissions };
   const listed = await readListOfClass(await readList(roster, encoding), roster, options);
-  return listed.map(({ person }) => person);
+  return { ...listed, hasTeams: options.columns.has('group') };
 }

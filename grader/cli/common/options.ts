@@ -45,8 +45,11 @@ function upperCase(id: string, before: readonly string[] = []): string[] {
   return [...before, id.toUpperCase()];
 }
 
-export const seedOption = (meaning = 'first seed') =>
-  new Option('--seed <number>', meaning).argParser(upTo(1_000_000_000)).default(1);
+export const seedOption = (meaning = 'first seed') => publicSeedOption(meaning).default(1);
+
+/** `--seed` for a command whose seeds are secret by default. */
+export const publicSeedOption = (meaning = 'first seed, for public seeds such as students use') =>
+  new Option('--seed <number>', meaning).argParser(upTo(1_000_000_000));
 
 export const seedsOption = () =>
   new Option('--seeds <count>', 'seeds per scenario (default: set by the scenario)').argParser(
@@ -66,6 +69,11 @@ export const tracesOption = () =>
   new Option('--traces <count>', 'recorded failures per submission')
     .argParser(upTo(1_000))
     .default(5);
+
+export const classSandboxOption = (usual: string) =>
+  new Option('--sandbox <level>', `isolation of the submissions (default: ${usual})`).choices(
+    SANDBOX_LEVELS,
+  );
 
 export const sandboxOption = (level: SandboxLevel) =>
   new Option('--sandbox <level>', 'isolation of the submission, see npx raft-lab doctor')

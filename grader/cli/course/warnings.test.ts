@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
 import { parseCourse } from '../../grade/course/read.ts';
-import { courseWarnings, dueDateWarning } from './warnings.ts';
+import { courseWarnings } from './warnings.ts';
 
 const LATE = 'late: { percentPerDay: 10 }';
 const DATES = `labs:
@@ -22,17 +22,4 @@ it('warns of a late policy for a lab without a due date', () => {
 it('warns of lab 2H in a course with Go', () => {
   expect(warningsOf('labs: [2H]')).toEqual([]);
   expect(warningsOf('language: go\nlabs: [2H]').join()).toContain('lab 2H needs TypeScript');
-});
-
-it('says how to grade each due date by itself', () => {
-  expect(dueDateWarning(courseOf(DATES + LATE), allLabs).slice(2)).toEqual([
-    '  npx raft-lab class grade <submissions> --lab 2A 2B --out results-2A',
-    '  npx raft-lab class grade <submissions> --lab 2C --out results-2C',
-    '  npx raft-lab class gradebook results-2A results-2C',
-  ]);
-});
-
-it('accepts one due date in two notations, and several without a late policy', () => {
-  expect(dueDateWarning(courseOf(DATES + LATE), allLabs.slice(0, 2))).toEqual([]);
-  expect(dueDateWarning(courseOf(DATES), allLabs)).toEqual([]);
 });

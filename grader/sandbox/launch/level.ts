@@ -8,7 +8,7 @@ export type SandboxLevel = (typeof SANDBOX_LEVELS)[number];
 /** The default for one submission. */
 export const DEFAULT_LEVEL: SandboxLevel = 'ses';
 
-/** The default for a class, because nobody has read all of that code. */
+/** The least that a class gets by default, because nobody has read all of that code. It gets `os` if that works. */
 export const CLASS_LEVEL: SandboxLevel = 'process';
 
 /** The protection of each level, for `raft-lab doctor`. */
@@ -22,6 +22,10 @@ export const BUYS: Readonly<Record<SandboxLevel, string>> = {
     'and start no processes. The grader also verifies a sample of the passed runs.',
   os: 'If code also escapes those restrictions, the system hides your files, the network and all other processes from it.',
 };
+
+export function weakest(levels: readonly SandboxLevel[]): SandboxLevel {
+  return SANDBOX_LEVELS.find((level) => levels.includes(level)) ?? 'none';
+}
 
 export function atLeast(level: SandboxLevel, wanted: SandboxLevel): boolean {
   return SANDBOX_LEVELS.indexOf(level) >= SANDBOX_LEVELS.indexOf(wanted);

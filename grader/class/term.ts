@@ -1,0 +1,68 @@
+/**
+ * The links between the folders of a term. A results folder records its course file, and the results that it replaces.
+ * The paths are relative to that folder, so the term can be moved as a whole.
+ */
+import { createHash } from 'node:crypto';
+import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { ClassError } from './class-error.ts';
+import { ResultsDirectory } from './directory.ts';
+import type { Manifest } from './manifest.ts';
+
+type LinkedResults = Pick<ResultsDirectory, 'path' | 'manifest'>;
+
+/** Returns the recorded course file, as a path from the working folder. The file may be gone. */
+export function courseFileOf({ path, manifest }: LinkedResults): string | undefined {
+  return manifest.courseFile === null
+    ? undefined
+    : relative('.', resolve(path, manifest.courseFile));
+}
+
+/**
+ * Returns the absolute paths of the results that these replace. A folder that has since been graded anew under the
+ * same name is not among them.
+ */
+export async function replacedBy({ path, manifest }: LinkedResults): Promise<readonly string[]> {
+  const folders: string[] = [];
+  for (const replaced of manifest.replaces) {
+    const folder = resolve(path, replaced.path);
+    const directory = await ResultsDirectory.open(folder).catch((error: unknown) => {
+      if (error instanceof ClassError) return null;
+      throw error;
+    });
+    if (directory !== null && (await hashOf(directory)) === replaced.hash) folders.push(folder);
+  }
+  return folders;
+}
+
+/** Returns the links of a new results folder. It also replaces everything that `from` has replaced. */
+export async function linksOf(
+  out: string,
+  {
+    course,
+    from,
+  }: { readonly course: string | undefined; readonly from?: ResultsDirectory | undefined },
+): Promise<Pick<Manifest, 'courseFile' | 'replaces'>> {
+  const replaced =
+    from === undefined ? [] : [...from.manifest.replaces, { path: '.', hash: await hashOf(from) }];
+  return {
+    courseFile: course === undefined ? null : pathFrom(out, course),
+    replaces: replaced.flatMap(({ path, hash }) => {
+      const link = pathFrom(out, resolve(from?.path ?? '', path));
+      // The new folder can have the name of one that was deleted.
+      return link === null || link === '' ? [] : { path: link, hash };
+    }),
+  };
+}
+
+/** A path with `/` on every system; `null` if it leads to another drive of Windows, and so is not relative. */
+function pathFrom(folder: string, target: string): string | null {
+  const path = relative(folder, target);
+  return isAbsolute(path) ? null : path.replaceAll(sep, '/');
+}
+
+/** A hash of the settings and the records of a grading, which tells it from another one in the same place. */
+async function hashOf(directory: ResultsDirectory): Promise<string> {
+  const hash = createHash('sha256');
+  for (const content of await directory.storedRecords()) hash.update(content);
+  return hash.digest('hex');
+}
