@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import type { Effect, PersistentState } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { appendEntries, entry, snapshotAt, step } from '../trace/events.test-helper.ts';
 import { type EventLine, LineReader } from '../trace/lines.ts';
+import { diskAfter, emptyDisk } from '../trace/log.ts';
 import { Reporter } from './reporter.ts';
 
 it('leaves out steps while nobody reads, and goes on with their changes', () => {
@@ -21,6 +23,38 @@ it('leaves out steps while nobody reads, and goes on with their changes', () => 
   }
   const states = reader.events.map((event) => 'state' in event && event.state.currentTerm);
   expect(states).toEqual([1, 2, 4]);
+});
+
+it('reports the true disk after a restart, and after steps that it has left out', () => {
+  const reader = new LineReader();
+  let catchUp = (): void => {};
+  const send = (line: EventLine, done: () => void): boolean => {
+    reader.add(line);
+    catchUp = done;
+    return false;
+  };
+  const lastEffects = (): readonly Effect[] =>
+    reader.events.findLast((one) => one.kind === 'step')?.effects ?? [];
+  const persisting = (state: PersistentState): StepEvent =>
+    step({ effects: [{ type: 'persist', state }] });
+  const voted = { ...emptyDisk, currentTerm: 1, votedFor: 'n1' };
+  new Reporter(send).add(persisting(voted));
+
+  const restarted = new Reporter(send, { ...emptyDisk, currentTerm: 2 });
+  restarted.add(step({ input: { type: 'restart' } }));
+  expect(diskAfter(null, lastEffects())).toEqual({ ...emptyDisk, currentTerm: 2 });
+
+  const apply = { type: 'apply', index: 1, entry: entry(1, 'a') } as const;
+  restarted.add(persisting({ ...voted, currentTerm: 3 }));
+  restarted.add(step({ effects: [apply] }));
+  catchUp();
+  restarted.add(step({ input: { type: 'heartbeatTimeout' } }));
+  expect(lastEffects()).toEqual([{ type: 'persist', state: { ...voted, currentTerm: 3 } }, apply]);
+});
+
+it('reports an empty batch as a no-op', () => {
+  const [line] = linesOf(step({ to: { log: [entry(2, [])] } }));
+  expect(line).toMatchObject({ state: { log: [{ term: 2, payload: { kind: 'noop' } }] } });
 });
 
 const large = 'x'.repeat(100_000);

@@ -12,7 +12,9 @@ it.each([
   [[{ type: 'write', operation: { type: 'append', key: 'x', value: '1' } }], '"x+=1"'],
   [[{ type: 'register' }, { type: 'read', key: 'x' }], '"register, read x"'],
   [['noop'], '["noop"]'],
-  [[null], '[null]'],
+  [[], '"no-op"'],
+  [{ requests: [] }, '"no-op"'],
+  [[0], '[0]'],
   ['text', '"text"'],
 ])('the command %j is shown as %s', (command, text) => {
   expect(JSON.stringify({ command }, withShortCommands)).toBe(`{"command":${text}}`);

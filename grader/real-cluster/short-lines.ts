@@ -7,7 +7,7 @@ import type { ServerState } from '../../skeleton/contract/index.ts';
 import { isRecord } from '../base/objects.ts';
 import { STATE_FIELDS } from '../sim/shape.ts';
 import type { EventLine } from '../trace/lines.ts';
-import { requestsIn } from './short-commands.ts';
+import { isEmptyCommand, NO_OP, requestsIn } from './short-commands.ts';
 
 /** The approximate number of characters that remain of a value. */
 const VALUE_MAX = 100;
@@ -42,11 +42,15 @@ function shortPart(part: unknown, name: string): unknown {
   // The `data` of a snapshot and the `body` of a custom message can be any JSON.
   if (name === 'data' || name === 'body') return shortValue(part);
   if (name === 'command') {
+    if (isEmptyCommand(part)) return NO_OP;
     const requests = requestsIn(part).slice(0, VALUE_MAX).map(shortValue);
     return shortValue(requests.length === 0 ? part : requests.join(', '));
   }
   if (Array.isArray(part)) return part.map((item) => shortPart(item, NO_FIELD));
   if (!isRecord(part)) return part;
+  // As a no-op, an empty command leaves the last real one in the column of the state machine.
+  const isEmptyPayload = part['kind'] === 'command' && isEmptyCommand(part['command']);
+  if (name === 'payload' && isEmptyPayload) return { kind: 'noop' };
   if (name === 'payload' || name === 'snapshot') {
     if (!shortForms.has(part)) shortForms.set(part, shortPart(part, NO_FIELD));
     return shortForms.get(part);

@@ -79,6 +79,12 @@ export class LineWriter {
   readonly #states = new Map<ServerId, ServerState>();
   readonly #disks = new Map<ServerId, PersistentState>();
   readonly #timers = new Timers();
+  /** The disk that a reader assumes before a server's first `persist`; `null` if that is not known. */
+  readonly #firstDisk: PersistentState | null;
+
+  constructor({ startsWithEmptyDisks = true } = {}) {
+    this.#firstDisk = startsWithEmptyDisks ? emptyDisk : null;
+  }
 
   lineOf(event: TraceEvent): EventLine {
     if (event.kind !== 'step') {
@@ -110,7 +116,7 @@ export class LineWriter {
 
   #effectLine(server: ServerId, effect: Effect): EffectLine {
     if (effect.type !== 'persist') return effect;
-    const disk = this.#disks.get(server) ?? emptyDisk;
+    const disk = this.#disks.get(server) ?? this.#firstDisk;
     this.#disks.set(server, effect.state);
     return { type: 'persist', ...textOfState(disk, effect.state) };
   }

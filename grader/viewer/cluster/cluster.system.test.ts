@@ -79,6 +79,8 @@ withBrowser('the page of a running cluster', () => {
       await page.getByRole('button', { name: `${killed}: down` }).waitFor();
       await choose(killed, 'Start');
       await page.getByRole('button', { name: new RegExp(`^${killed}: (?!down)`) }).waitFor();
+      await page.locator(`[data-server=${killed}][data-role=follower]`).waitFor();
+      await expect.poll(() => page.locator('.log-unsaved').count(), { timeout: 240_000 }).toBe(0);
     });
 
     it('pauses a server and cuts it off, in the lanes', async () => {
@@ -151,6 +153,7 @@ withBrowser('the page of a running cluster', () => {
       server.closeAllConnections();
       await page.getByText('The cluster has stopped.').waitFor();
       expect(await page.getByRole('button', { name: /^s\d/ }).count()).toBe(0);
+      await expect.poll(() => page.locator('tr[data-role=down]').count()).toBe(3);
     });
   });
 });

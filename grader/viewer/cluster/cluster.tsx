@@ -7,9 +7,7 @@ import { Live } from './live.ts';
 const live = new Live();
 const events = new EventSource('/events');
 events.onmessage = ({ data }: MessageEvent<string>) => live.receive(data);
-events.onerror = () => {
-  live.isConnected.value = false;
-};
+events.onerror = () => live.end();
 
 /** Runs a terminal command, such as `kill s1`. */
 async function command(text: string): Promise<void> {

@@ -59,6 +59,18 @@ export class Live {
     this.#newest.value = shown(this.#recent);
   }
 
+  /** The cluster has stopped, so each server that was up is now down. */
+  end(): void {
+    const last = this.#newest.value.picture.moments.at(-1)?.event ?? { n: 0, at: 0 };
+    const running = this.cluster.value.servers.filter(({ state }) => state !== null);
+    for (const [place, { server }] of running.entries()) {
+      this.#recent.add({ kind: 'crash', n: last.n + place + 1, at: last.at, server });
+    }
+    this.isConnected.value = false;
+    // A browser reports each failed attempt to connect again.
+    if (running.length > 0) this.#newest.value = shown(this.#recent);
+  }
+
   /** Freezes the picture. The cluster keeps running. */
   hold(): void {
     this.#held.value = this.runView.selection.peek();
