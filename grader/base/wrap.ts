@@ -1,6 +1,6 @@
 /** Breaks text into lines. */
 
-export interface LineLayout {
+export interface WrapLayout {
   readonly columns: number;
   /** The start of the first line. */
   readonly indent?: string;
@@ -16,7 +16,7 @@ export interface LineLayout {
  */
 export function wrapWords(
   words: readonly string[],
-  { columns, indent = '', hanging = '', widthOf = (text) => text.length }: LineLayout,
+  { columns, indent = '', hanging = '', widthOf = (text) => text.length }: WrapLayout,
 ): string[] {
   const lines: string[] = [];
   let line = indent;

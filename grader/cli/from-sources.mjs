@@ -1,5 +1,5 @@
 /**
- * Starts `raft-lab` in a clone.
+ * Starts `raft-lab` in a clone. `node from-sources.mjs <file> <arguments>` starts one of the `TOOLS` instead.
  *
  * Node.js 20 does not run TypeScript, and a loader for it takes longer than most commands. So this file bundles the
  * sources into a folder that can be deleted at any time, and again after a change. If it cannot write there, it runs
@@ -18,7 +18,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -34,6 +34,8 @@ const PROGRAMS = [
   'grader/cli/entries/module-worker.ts',
 ];
 const COMMANDS = 'grader/cli/raft-lab.ts';
+/** The other programs of a clone. They share their code with the commands. */
+const TOOLS = ['grader/cli/entries/task-worker.ts', 'grader/bench/main.ts'];
 /** Files that no bundle imports. The lock file changes with any package, and the hash of the kit covers the contract. */
 const WATCHED = [
   'package-lock.json',
@@ -43,18 +45,32 @@ const WATCHED = [
 ];
 
 const built = current() ?? (await build().catch(cannotBuild));
-/** @type {typeof import('./raft-lab.ts')} */
-const { raftLab, run } =
-  built === null
-    ? await import('tsx/esm/api').then(({ tsImport }) =>
-        tsImport('./raft-lab.ts', {
-          parentURL: import.meta.url,
-          tsconfig: join(ROOT, 'tsconfig.json'),
-        }),
-      )
-    : await import(pathToFileURL(join(CACHE, built, 'raft-lab.mjs')).href);
 if (built !== null) process.env['RAFT_LAB_BUILT'] = join(CACHE, built);
-await run(raftLab());
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const [tool = ''] = process.argv.splice(2, 1);
+  await load(tool);
+} else {
+  /** @type {typeof import('./raft-lab.ts')} */
+  const { raftLab, run } = await load(COMMANDS);
+  await run(raftLab());
+}
+
+/**
+ * Imports the build of a source file, or the file itself if there is no build.
+ *
+ * @param {string} entry
+ */
+async function load(entry) {
+  if (built !== null) return import(pathToFileURL(join(CACHE, built, mainOf(entry))).href);
+  const { tsImport } = await import('tsx/esm/api');
+  const options = { parentURL: import.meta.url, tsconfig: join(ROOT, 'tsconfig.json') };
+  return tsImport(pathToFileURL(join(ROOT, entry)).href, options);
+}
+
+/** The built file of the commands or of a tool. @param {string} entry */
+function mainOf(entry) {
+  return `${basename(entry, '.ts')}.mjs`;
+}
 
 /**
  * Ends the command if the compiler cannot start. A mistake in a source file has `errors`, and is thrown again.
@@ -76,7 +92,7 @@ function current() {
   try {
     const { name, paths } = JSON.parse(readFileSync(STAMP, 'utf8'));
     const isCurrent = nameOf(readAll(paths)) === name;
-    return isCurrent && existsSync(join(CACHE, name, 'raft-lab.mjs')) ? name : null;
+    return isCurrent && existsSync(join(CACHE, name, mainOf(COMMANDS))) ? name : null;
   } catch {
     return null;
   }
@@ -110,7 +126,8 @@ async function build() {
   };
   const commands = bundle({
     ...options,
-    entryPoints: [COMMANDS],
+    entryPoints: [COMMANDS, ...TOOLS],
+    entryNames: '[name]',
     splitting: true,
     outdir: '.',
     outExtension: { '.js': '.mjs' },
@@ -187,7 +204,7 @@ function removeOldBuilds() {
 }
 
 /**
- * Writes a file that other processes see whole or not at all.
+ * Writes a file that other processes see whole or not at all. This file cannot import `writeWhole`, which is TypeScript.
  *
  * @param {string} path
  * @param {string | Uint8Array} content

@@ -15,7 +15,7 @@ import { UsageError } from './command-line.ts';
 import { jobsOption, labOption, scenarioOption, seedsOption, upTo } from './common/options.ts';
 import { ProgressLine } from './common/progress-line.ts';
 import { print } from './common/terminal.ts';
-import { RAFT_LAB } from './places.ts';
+import { taskWorkerArgs } from './places.ts';
 
 /** With `--bases`, the gradings of a Raft begin at the seeds 1, 1001, 2001 and so on, so they share no seed. */
 const BASE_STEP = 1_000;
@@ -24,7 +24,7 @@ const DEFAULT_MODE_OPTIONS = ['services', 'scenario', 'bases', 'seeds', 'explain
 /** The default size of the random sample of Stryker's mutants. */
 const SAMPLE = 640;
 /** The command line of the child processes that run Rafts for the two other modes. A mutant may use up its memory. */
-const TRIAL_PROGRAM = [RAFT_LAB, 'mutants', '--part'];
+const TRIAL_PROGRAM = taskWorkerArgs('trials');
 
 export function addMutants(program: CommandUnknownOpts): void {
   program
@@ -62,7 +62,6 @@ export function addMutants(program: CommandUnknownOpts): void {
       sampleOption('--sample <count>', `only a sample of Stryker's mutants (default: ${SAMPLE})`),
     )
     .addOption(sampleOption('--sample-seed <number>', 'selects another sample').default(1))
-    .addOption(new Option('--part', 'play trials for the parent process').hideHelp())
     .addHelpText(
       'after',
       `
@@ -75,8 +74,7 @@ Examples:
   npx raft-lab mutants --generated --lab 2H --mutant fields`,
     )
     .action(async (options) => {
-      if (options.part) await (await import('../mutants/generated/play-trial.ts')).serveTrials();
-      else if (options.generated) await testGenerated(options);
+      if (options.generated) await testGenerated(options);
       else if (options.searchAlone) await testSearch(options);
       else await testLabs(options);
     });

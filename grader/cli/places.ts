@@ -13,6 +13,17 @@ import { ROOT } from '../sandbox/root.ts';
 /** The program of the command in a clone. */
 export const RAFT_LAB: string = join(ROOT, 'grader/cli/raft-lab.mjs');
 
+/** Starts a program of a clone that is not the command. Its first argument is the program's main file. */
+export const FROM_SOURCES: string = join(ROOT, 'grader/cli/from-sources.mjs');
+
+/** The kinds of task that `entries/task-worker.ts` serves. */
+export type TaskKind = 'models' | 'mistakes' | 'conformance' | 'trials';
+
+/** The arguments with which Node.js starts a process for such tasks. */
+export function taskWorkerArgs(kind: TaskKind): readonly string[] {
+  return [FROM_SOURCES, 'grader/cli/entries/task-worker.ts', kind];
+}
+
 /** Matches `scenarios.md`, and source files such as `scenarios.ts`. It does not match tests, such as `lab.test.ts`. */
 const SCENARIO_FILE = /^(scenarios\.md|[\w-]+\.ts)$/;
 

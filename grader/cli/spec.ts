@@ -1,6 +1,6 @@
 /** `raft-lab spec`: checks the TLA+ specification without Java. */
 import { setFlagsFromString } from 'node:v8';
-import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { otherModelOption, upTo } from './common/options.ts';
 import { inKit } from './places.ts';
 import { addAgreement } from './spec/agreement.ts';
@@ -26,7 +26,6 @@ export function addSpec(program: CommandUnknownOpts): void {
     .option('--coverage', 'list the parts of a model that are never evaluated')
     .option('--dot <file>', 'write all states and steps of a small model as a graph for Graphviz')
     .option('--folder <folder>', 'folder that contains the specification', inKit('spec'))
-    .addOption(new Option('--serve', 'check the models that the parent process sends').hideHelp())
     .optionsGroup('Random walks, for models that are too large:')
     .option('--simulate', 'visit random states instead of all')
     .option('--seed <number>', 'number that selects the walks', upTo(INTEGER_MAX), 1)
@@ -45,7 +44,7 @@ Examples:
   npx raft-lab spec MCReplication --simulate
   npx raft-lab spec ../My.tla         your own module, with My.cfg beside it`,
     )
-    .action(async (names, { asScenario, out, serve, ...options }) => {
+    .action(async (names, { asScenario, out, ...options }) => {
       // The checker generates thousands of short functions. Inlining them costs V8 more time than it saves.
       setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
       if (asScenario) {
@@ -53,8 +52,7 @@ Examples:
         const target = out === undefined ? {} : { out };
         process.exitCode = await writeSchedules(names, { ...options, ...target });
       } else {
-        const { checkAll, serveChecks } = await import('./spec/check-all.ts');
-        if (serve) return serveChecks();
+        const { checkAll } = await import('./spec/check-all.ts');
         const { checkSpec } = await import('./spec/check-models.ts');
         const { weakenings, simulate, coverage, dot } = options;
         const selectsMode = [weakenings, simulate, coverage, dot].some(Boolean);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writeRaft } from '../cli/bench/watch.ts';
+import { writeRaft } from '../bench/watch.ts';
 import { habits } from '../mutants/habits.ts';
 import { mutantWith } from '../mutants/rafts.test-helper.ts';
 import { withBrowser } from '../testing/browser.test-helper.ts';

@@ -83,7 +83,7 @@ describe('the files are tidy', () => {
     const ordered = /ORDER =\s+'(.*)'/.exec(rules)?.[1]?.split(/ < |\|/) ?? [];
     const folders = files.flatMap((path) => /^grader\/([^/]+)\//.exec(path)?.[1] ?? []);
     expect(new Set(folders)).toEqual(new Set([...ordered, 'testing']));
-    expect(new Set(folders).size).toBeLessThanOrEqual(19);
+    expect(new Set(folders).size).toBeLessThanOrEqual(22);
   });
 
   it('file names are in kebab case, except for names that other tools require', () => {

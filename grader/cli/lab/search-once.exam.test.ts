@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { writeRaft } from '../../bench/watch.ts';
 import { change } from '../../mutants/mutant.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
-import { writeRaft } from '../bench/watch.ts';
 import { expectOneSearch } from './search-once.test-helper.ts';
 
 describeSlow('a search', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { writeRaft } from '../../bench/watch.ts';
 import { mutantWith } from '../../mutants/rafts.test-helper.ts';
 import { hostOf, wrongServices } from '../../mutants/services.ts';
-import { writeRaft } from '../bench/watch.ts';
 import { expectOneSearch } from './search-once.test-helper.ts';
 
 it.each([

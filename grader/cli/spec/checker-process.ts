@@ -1,19 +1,15 @@
 /** The processes that check models. V8 ends one if its heap is full, and a new one then takes over. */
 import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import { RAFT_LAB } from '../places.ts';
+import { taskWorkerArgs } from '../places.ts';
 
-/**
- * Returns a child process that answers orders to check a model.
- *
- * @param args - A command of `raft-lab` that calls `serveTasks`.
- */
+/** Returns a child process that answers orders to check a model. */
 export function checkerProcess<Order extends object, Answer>(
-  args: readonly string[],
+  kind: 'models' | 'mistakes',
 ): TaskProcess<Order, Answer> {
   // The checker never frees a value, so a process is replaced once its heap has grown past `heapBytesKept`.
   return new TaskProcess({
-    args: [RAFT_LAB, ...args],
+    args: taskWorkerArgs(kind),
     stderr: 'pipe',
     heapBytesKept: 500 * 2 ** 20,
   });

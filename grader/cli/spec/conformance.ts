@@ -5,7 +5,7 @@ import type { ConformanceModel } from '../../formal/conformance/walk.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { upTo } from '../common/options.ts';
 import { print } from '../common/terminal.ts';
-import { inKit, RAFT_LAB } from '../places.ts';
+import { inKit, taskWorkerArgs } from '../places.ts';
 
 const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining'];
 
@@ -18,16 +18,13 @@ export function addConformance(program: CommandUnknownOpts): void {
     .argument('[folder]', 'folder that contains raft.ts', inKit('reference'))
     .addOption(new Option('--model <name...>', 'only these models').choices(MODELS).default(MODELS))
     .option('--states <count>', 'states per model', upTo(10_000_000), 48_000)
-    .addOption(new Option('--part', 'compare for the parent process').hideHelp())
     .addHelpText('after', '\nExample:\n  npx raft-lab spec conformance skeleton --model Conflicts')
-    .action(async (folder, { model: models, states, part }) => {
-      const { serveTasks, TaskProcess } = await import('../../grade/process/task-process.ts');
-      // The command starts itself with `--part` for each model. Such a child process only answers its task.
-      if (part) return serveTasks((task: ModelTask) => compareOn(task).catch(refusalOf));
+    .action(async (folder, { model: models, states }) => {
+      const { TaskProcess } = await import('../../grade/process/task-process.ts');
       // Each model has its own core and memory.
       const all = await Promise.all(
         models.map(async (model) => {
-          const args = [RAFT_LAB, 'spec', 'conformance', '--part'];
+          const args = taskWorkerArgs('conformance');
           const child = new TaskProcess<ModelTask, Compared | string>({ args });
           const answer = await child.ask({ folder, model, stateLimit: states });
           child.close();
@@ -42,6 +39,12 @@ export function addConformance(program: CommandUnknownOpts): void {
       ]);
       process.exitCode = all.every(({ same }) => same) ? 0 : 1;
     });
+}
+
+/** Runs in a child process: compares a Raft on each model that the parent names. */
+export async function serveComparisons(): Promise<void> {
+  const { serveTasks } = await import('../../grade/process/task-process.ts');
+  serveTasks((task: ModelTask) => compareOn(task).catch(refusalOf));
 }
 
 /** The result of the comparison for one model. */

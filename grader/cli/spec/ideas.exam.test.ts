@@ -21,7 +21,7 @@ function copyWith(file: string, text: string): string {
 }
 
 /** The checker never frees a value, and its process restarts before the heap is full. */
-const checker = checkerProcess<object, Checked>(['spec', '--serve']);
+const checker = checkerProcess<object, Checked>('models');
 afterAll(() => checker.close());
 
 async function verdictOn(text: string, jobsOf = raftJobs): Promise<string> {

@@ -6,7 +6,6 @@
  *
  * `formal/tla/mistakes/trial.ts` does the work itself.
  */
-import { setFlagsFromString } from 'node:v8';
 import { tlaParser } from '../../formal/tla/load.ts';
 import type { SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
 import type { MistakeTrials } from '../../formal/tla/mistakes/outcomes.ts';
@@ -36,8 +35,6 @@ const OUT_OF_MEMORY: ModelVerdict = { kind: 'crashed', reason: 'The check ran ou
 
 /** Runs in a checker's process: answers each order of the parent. */
 export async function serveTrials(): Promise<void> {
-  // The checker generates thousands of short functions. Inlining them costs V8 more time than it saves.
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const opened = tlaParser().then((parse) => new MistakeChecker(parse));
   serveTasks(async ({ group, mistake }: TrialOrder) => {
     const checker = await opened;
@@ -54,7 +51,7 @@ export class TrialsInProcesses implements MistakeTrials {
   constructor(size: number) {
     this.#queue = new WorkQueue({
       size,
-      open: () => checkerProcess(['spec', 'mistakes', '--serve']),
+      open: () => checkerProcess('mistakes'),
       close: (checker) => checker.close(),
     });
   }

@@ -21,7 +21,6 @@ export function addMistakes(program: CommandUnknownOpts): void {
     .option('--model <name...>', 'only these models of the default check')
     .option('--folder <folder>', 'folder that contains the specification', inKit('spec'))
     .addOption(jobsOption())
-    .addOption(new Option('--serve', 'check the mistakes that the parent process sends').hideHelp())
     .addHelpText(
       'after',
       `
@@ -31,8 +30,7 @@ Examples:
   npx raft-lab spec mistakes LogUpToDate
   npx raft-lab spec mistakes LogUpToDate.3 --out wrong`,
     )
-    .action(async (names, { serve, ...options }) => {
-      if (serve) return await (await import('./mistake-trials.ts')).serveTrials();
+    .action(async (names, options) => {
       const { measureCheck } = await import('./measure-check.ts');
       process.exitCode = await measureCheck(names, options);
     });

@@ -1,6 +1,6 @@
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
+import { taskWorkerArgs } from '../../cli/places.ts';
 import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { labsOf } from '../labs.ts';
@@ -19,11 +19,7 @@ import {
   type TrialStage,
 } from './trials.ts';
 
-const program = [
-  fileURLToPath(new URL('../../cli/raft-lab.mjs', import.meta.url)),
-  'mutants',
-  '--part',
-];
+const program = taskWorkerArgs('trials');
 const reference: Variant = {
   kind: 'variant',
   id: 'reference',

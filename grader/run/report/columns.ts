@@ -1,5 +1,5 @@
 /** Fits plain text into the columns of a terminal. */
-import { type LineLayout, wrapWords } from '../../base/wrap.ts';
+import { type WrapLayout, wrapWords } from '../../base/wrap.ts';
 
 export interface TerminalSize {
   readonly columns: number;
@@ -62,7 +62,7 @@ export function folded(line: string, columns: number): readonly string[] {
 }
 
 /** Breaks a row whose only word is too wide. */
-function cutIntoRows(row: string, { columns, hanging = '' }: LineLayout): readonly string[] {
+function cutIntoRows(row: string, { columns, hanging = '' }: WrapLayout): readonly string[] {
   const rows: string[] = [];
   let rest = row;
   for (let start = startOf(rest, columns); start !== rest; start = startOf(rest, columns)) {

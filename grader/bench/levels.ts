@@ -1,8 +1,8 @@
 /** The costs of the sandbox levels: the same runs at each level, as ratios to level `none`. */
 import { execa } from 'execa';
-import type { Bundle } from '../../sandbox/compile/bundle.ts';
-import { launch, whyNot } from '../../sandbox/launch/launch.ts';
-import { atLeast, SANDBOX_LEVELS, type SandboxLevel } from '../../sandbox/launch/level.ts';
+import type { Bundle } from '../sandbox/compile/bundle.ts';
+import { launch, whyNot } from '../sandbox/launch/launch.ts';
+import { atLeast, SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { median } from './median.ts';
 import type { Order, Pace } from './pace.ts';
 

@@ -10,9 +10,9 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { execa } from 'execa';
 import { request } from 'undici';
-import { withDisks } from '../cluster/prepare-submission.ts';
-import { counted } from '../common/terminal.ts';
-import { inKit } from '../places.ts';
+import { withDisks } from '../cli/cluster/prepare-submission.ts';
+import { counted } from '../cli/common/terminal.ts';
+import { inKit } from '../cli/places.ts';
 import { peakMemory } from './cost.ts';
 
 const VALUE_BYTES = 100_000;

@@ -2,9 +2,9 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
-import { filesOf } from '../../publish/handout/files.ts';
-import { UsageError } from '../command-line.ts';
+import { UsageError } from '../cli/command-line.ts';
+import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { filesOf } from '../publish/handout/files.ts';
 import { costOf } from './cost.ts';
 import { COMMAND, line } from './grading.ts';
 

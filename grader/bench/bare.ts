@@ -8,12 +8,12 @@ import type {
   ServerId,
   ServerState,
   TimerName,
-} from '../../../skeleton/contract/index.ts';
-import { dispatch } from '../../sim/dispatch.ts';
-import type { Booted } from '../../sim/machine.ts';
-import { Queue } from '../../sim/queue.ts';
-import { Stream } from '../../sim/random.ts';
-import type { Input } from '../../trace/event.ts';
+} from '../../skeleton/contract/index.ts';
+import { dispatch } from '../sim/dispatch.ts';
+import type { Booted } from '../sim/machine.ts';
+import { Queue } from '../sim/queue.ts';
+import { Stream } from '../sim/random.ts';
+import type { Input } from '../trace/event.ts';
 
 interface BareServer {
   readonly booted: Booted;

@@ -3,24 +3,24 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { defaultJobs } from '../../grade/process/capacity.ts';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
-import type { Mutant } from '../../mutants/mutant.ts';
-import { mutants } from '../../mutants/mutants.ts';
+import { selectByName } from '../cli/common/selection.ts';
+import { inFiles } from '../cli/lab/in-files.ts';
+import { inThisProcess, inWorkers } from '../cli/lab/workers.ts';
+import { inKit, usualRaft } from '../cli/places.ts';
+import { WatchedRounds } from '../cli/watch/rounds.ts';
+import { screenRows } from '../cli/watch/screen.ts';
+import { defaultJobs } from '../grade/process/capacity.ts';
+import { temporaryFolder } from '../grade/process/cleanup.ts';
+import type { Mutant } from '../mutants/mutant.ts';
+import { mutants } from '../mutants/mutants.ts';
 import {
   isPassed,
   type LabChoice,
   type LabResults,
   labsBefore,
-} from '../../practice/round/results.ts';
-import { LabRound } from '../../practice/round/round.ts';
-import type { Workers } from '../../practice/round/runner.ts';
-import { selectByName } from '../common/selection.ts';
-import { inFiles } from '../lab/in-files.ts';
-import { inThisProcess, inWorkers } from '../lab/workers.ts';
-import { inKit, usualRaft } from '../places.ts';
-import { WatchedRounds } from '../watch/rounds.ts';
-import { screenRows } from '../watch/screen.ts';
+} from '../practice/round/results.ts';
+import { LabRound } from '../practice/round/round.ts';
+import type { Workers } from '../practice/round/runner.ts';
 import { median } from './median.ts';
 
 const MUTANT = 'any-log-wins';

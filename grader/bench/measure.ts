@@ -5,14 +5,14 @@
  * `raft-lab bench` bundles this file first, because a loader for TypeScript would slow the hot path down.
  */
 import { readFileSync } from 'node:fs';
-import { safetyProperties } from '../../checkers/index.ts';
-import { watchAll } from '../../checkers/judge.ts';
-import type { Property } from '../../checkers/property.ts';
-import type { Bundle } from '../../sandbox/compile/bundle.ts';
-import { type LoadedRaft, load } from '../../sandbox/load/load.ts';
-import { Cluster } from '../../sim/cluster.ts';
-import { CALM } from '../../sim/network.ts';
-import type { RunInfo } from '../../trace/event.ts';
+import { safetyProperties } from '../checkers/index.ts';
+import { watchAll } from '../checkers/judge.ts';
+import type { Property } from '../checkers/property.ts';
+import type { Bundle } from '../sandbox/compile/bundle.ts';
+import { type LoadedRaft, load } from '../sandbox/load/load.ts';
+import { Cluster } from '../sim/cluster.ts';
+import { CALM } from '../sim/network.ts';
+import type { RunInfo } from '../trace/event.ts';
 import { BareLoop } from './bare.ts';
 import { median } from './median.ts';
 

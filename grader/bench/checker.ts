@@ -1,9 +1,9 @@
 /** Compares the kit's own checker with TLC, which gets one worker. Runs the two alternately, as separate processes. */
 import { resolve } from 'node:path';
-import { endingOf } from '../../formal/tla/tlc/ending.ts';
-import { countsOf } from '../../formal/tla/tlc/messages.ts';
-import { modelJob } from '../../formal/tla/tlc/models.ts';
-import { javaArguments, layOut } from '../../formal/tla/tlc/run.ts';
+import { endingOf } from '../formal/tla/tlc/ending.ts';
+import { countsOf } from '../formal/tla/tlc/messages.ts';
+import { modelJob } from '../formal/tla/tlc/models.ts';
+import { javaArguments, layOut } from '../formal/tla/tlc/run.ts';
 import { type Cost, costOf } from './cost.ts';
 import { median } from './median.ts';
 

@@ -1,10 +1,10 @@
 /** Compares a grading in Go with one in TypeScript, and measures `lab --watch` in Go. */
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findGo } from '../../grade/go/toolchain.ts';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
-import type { Edit } from '../../sandbox/compile/bundle.ts';
-import { ROOT } from '../../sandbox/root.ts';
+import { findGo } from '../grade/go/toolchain.ts';
+import { temporaryFolder } from '../grade/process/cleanup.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { costIn, GO_SOLUTION, line } from './grading.ts';
 import { median } from './median.ts';
 import { measureSaves } from './watch.ts';

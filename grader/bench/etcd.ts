@@ -11,11 +11,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { execa } from 'execa';
 import { request } from 'undici';
-import { RealCluster } from '../../real-cluster/real-cluster.ts';
-import type { RealSubmission } from '../cluster/prepare-submission.ts';
-import { UsageError } from '../command-line.ts';
-import { ProgressLine } from '../common/progress-line.ts';
-import { counted } from '../common/terminal.ts';
+import type { RealSubmission } from '../cli/cluster/prepare-submission.ts';
+import { UsageError } from '../cli/command-line.ts';
+import { ProgressLine } from '../cli/common/progress-line.ts';
+import { counted } from '../cli/common/terminal.ts';
+import { RealCluster } from '../real-cluster/real-cluster.ts';
 import { median } from './median.ts';
 
 const CLIENTS = [1, 16, 64];

@@ -2,10 +2,11 @@
  * Measures how long a student waits until `raft-lab lab` reports the first failure of a wrong Raft. This clone of the
  * kit and another one take turns, and the output is the ratio of their times.
  */
-import { habits } from '../../mutants/habits.ts';
-import { change } from '../../mutants/mutant.ts';
-import { mutants } from '../../mutants/mutants.ts';
-import { UsageError } from '../command-line.ts';
+
+import { UsageError } from '../cli/command-line.ts';
+import { habits } from '../mutants/habits.ts';
+import { change } from '../mutants/mutant.ts';
+import { mutants } from '../mutants/mutants.ts';
 import { type Cost, costOf } from './cost.ts';
 import { COMMAND, line } from './grading.ts';
 import { median } from './median.ts';

@@ -3,11 +3,11 @@
  * the time per event as JSON.
  */
 import { readFileSync } from 'node:fs';
-import { labs } from '../../../labs/index.ts';
-import { play } from '../../run/play.ts';
-import type { Bundle } from '../../sandbox/compile/bundle.ts';
-import { lockDown } from '../../sandbox/load/compartment.ts';
-import { load } from '../../sandbox/load/load.ts';
+import { labs } from '../../labs/index.ts';
+import { play } from '../run/play.ts';
+import type { Bundle } from '../sandbox/compile/bundle.ts';
+import { lockDown } from '../sandbox/load/compartment.ts';
+import { load } from '../sandbox/load/load.ts';
 
 /** The standard input of the process. */
 export interface Order {
