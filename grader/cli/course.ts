@@ -1,8 +1,7 @@
 /** `raft-lab course`: writes and checks the course file. */
 
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join, normalize } from 'node:path';
+import { basename, dirname, join, normalize } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { COURSE_FILES } from '../grade/course/course.ts';
 import { UsageError } from './command-line.ts';
@@ -39,23 +38,20 @@ function addInit(group: CommandUnknownOpts): void {
       if (taken !== undefined) {
         throw new UsageError(`${taken} already exists. Edit it, or name another file.`);
       }
-      await mkdir(folder, { recursive: true });
-      await writeFile(file, exampleCourse(labs), { flag: 'wx' });
-      const schema = join(folder, SCHEMA_FILE);
-      if (!existsSync(schema)) await writeFile(schema, schemaText());
-      const example = await writeExampleScenario(folder, labs[0]?.id ?? '');
+      const { writeFiles } = await import('../output/folder.ts');
+      const { examplePrivateScenarios } = await import('../grade/course/private-example.ts');
+      const lab = labs[0]?.id ?? '';
+      const example = `private/${lab}.ts`;
+      // The course file comes last, so that the same command finishes the job after a kill.
+      const files = [
+        [SCHEMA_FILE, schemaText()],
+        [example, examplePrivateScenarios(lab)],
+        [basename(file), exampleCourse(labs)],
+      ] as const;
+      await writeFiles(folder, new Map(files.filter(([name]) => !existsSync(join(folder, name)))));
       print([
         `Wrote ${file}. Edit it, and then run: npx raft-lab course check`,
-        `${example} is a place for private scenarios. They count when ${file} names it.`,
+        `${join(folder, example)} is a place for private scenarios. They count when ${file} names it.`,
       ]);
     });
-}
-
-/** Writes the file that the example course names, unless it exists. Returns its path. */
-async function writeExampleScenario(folder: string, lab: string): Promise<string> {
-  const { examplePrivateScenarios } = await import('../grade/course/private-example.ts');
-  const file = join(folder, 'private', `${lab}.ts`);
-  await mkdir(dirname(file), { recursive: true });
-  if (!existsSync(file)) await writeFile(file, examplePrivateScenarios(lab));
-  return file;
 }

@@ -53,7 +53,7 @@ export function addGrade(program: CommandUnknownOpts, grade = gradeWithCourse): 
     .option('--trace <file>', 'record a single run in this file')
     .option('--open', 'open the picture of the first failure in your browser')
     .optionsGroup('Results as a file:')
-    .option('--json <file>', 'write the results to this file, again after each scenario')
+    .option('--json <file>', 'write the results to this file; a new one, after each scenario')
     .addOption(formatOption('format of the --json file, for a course platform'))
     .addOption(audienceOption())
     .addHelpText(

@@ -1,6 +1,5 @@
 /** `raft-lab kit`: makes the folders and files that go to students and course platforms. */
 
-import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
@@ -51,19 +50,20 @@ function addGradescope(group: CommandUnknownOpts): void {
     .action(
       async ({ out, lab = [], leaderboard = false, course: courseFlag, language, ...options }) => {
         const { autograderZip } = await import('../publish/handout/autograder.ts');
-        const { checkOutput } = await import('./common/files.ts');
+        const { OutputFile } = await import('../output/file.ts');
         const { selectLabs } = await import('./common/selection.ts');
         const { labsOnOffer, openCourse } = await import('./common/course.ts');
         const course = await openCourse(courseFlag);
         const selected = selectLabs({ lab, from: labsOnOffer(course, { lab }) });
         const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
-        checkOutput(out);
+        const zip = new OutputFile(out, {
+          inputs: [course?.course.file, course?.course.corrections],
+        });
         const { autograderSalt, saltOfTerm } = await import('../class/salt.ts');
         const hasSeeds = options.seed !== undefined || options.salt !== undefined;
         const term = dirname(course?.course.file ?? out);
         const seeds = hasSeeds ? options : { ...options, salt: autograderSalt(saltOfTerm(term)) };
-        await writeFile(
-          out,
+        zip.write(
           await autograderZip({ labs, course, languages: language, leaderboard, ...seeds }),
         );
         print([`The autograder is ${out}. Upload it in Gradescope under "Configure Autograder".`]);
@@ -94,24 +94,19 @@ docs/teachers/autograders.md has all steps.`,
     )
     .action(async ({ out, lab = [], course: courseFlag, ...options }) => {
       const { classroom50Files } = await import('../publish/handout/classroom50/bundle.ts');
-      const { writeFiles } = await import('../output/folder.ts');
-      const { checkNewFolder } = await import('./common/files.ts');
+      const { OutputFolder, writeFiles } = await import('../output/folder.ts');
       const { selectLabs } = await import('./common/selection.ts');
-      const { hasLeaks } = await import('./init.ts');
+      const { refuseLeaks } = await import('./init.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { publicCourseText } = await import('../grade/course/public-part.ts');
       const applied = await openCourse(courseFlag);
       const selected = selectLabs({ lab, from: labsOnOffer(applied, { lab }) });
       const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
       const course = applied && { publicCourse: publicCourseText(applied.course, applied.known) };
-      checkNewFolder(out);
-      await writeFiles(out, await classroom50Files({ labs, ...course, ...options }));
-      // The package was searched for leaks when it was built.
-      if (!IS_PACKAGE && (await hasLeaks(out))) {
-        print([`DO NOT PUBLISH ${out}. It contains parts that no student may get.`]);
-        process.exitCode = 1;
-        return;
-      }
+      await new OutputFolder(out, { inputs: [], mark: 'autograder.py' }).fill(async (draft) => {
+        await writeFiles(draft, await classroom50Files({ labs, ...course, ...options }));
+        await refuseLeaks(draft, out);
+      });
       print([
         `The autograder is ${out}. It contains no salt, no private scenario and no Raft.`,
         'Commit it to the repository classroom50 as <classroom>/autograders/<assignment>.',
@@ -129,9 +124,10 @@ function addSubjects(group: CommandUnknownOpts): void {
       if (IS_PACKAGE) throw needsClone('raft-lab kit subjects');
       const { makeSubjects } = await import('../mutants/test-subjects.ts');
       const { subjectsText } = await import('../practice/own-scenarios/test-subjects.ts');
+      const { OutputFile } = await import('../output/file.ts');
+      const out = new OutputFile(file, { inputs: [], makesFolder: true });
       const subjects = await makeSubjects();
-      await mkdir(dirname(file), { recursive: true });
-      await writeFile(file, subjectsText(subjects));
+      out.write(subjectsText(subjects));
       print([
         `Wrote ${subjects.rafts.length} Rafts to ${file}. To use them: npx raft-lab lab 2T --subjects ${shellWord(file)}`,
       ]);

@@ -107,7 +107,7 @@ interface MutantsOptions {
 async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions): Promise<void> {
   const { isFoundByLuck, isMisjudged, mutationTest } = await import('../mutants/mutation-test.ts');
   const { blameLines, resultLine, summary } = await import('../mutants/report.ts');
-  const { writeCatalogue } = await import('../mutants/catalogue.ts');
+  const { catalogueFiles, writeCatalogue } = await import('../mutants/catalogue.ts');
   const { isService } = await import('../mutants/services.ts');
   const { labs, rafts } = await selectTested(options);
   const hasVariants = rafts.some(({ kind }) => kind === 'variant');
@@ -115,6 +115,7 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
   if (out !== undefined && (hasVariants || hasRaftsAndServices))
     throw new UsageError('--out needs either wrong Rafts or wrong services. Select one kind.');
   if (options.explained) refuseServices(labs, '--explained');
+  const files = out === undefined ? null : catalogueFiles(out);
 
   const choice = {
     ...(options.scenario && {
@@ -139,7 +140,7 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
       ),
   });
 
-  const survivors = out === undefined ? [] : await writeCatalogue(out, results, choice);
+  const survivors = files === null ? [] : await writeCatalogue(files, results, choice);
   if (renewsScenarios) {
     print(['', `Renewed ${out}. Mutants without a killer: ${survivors.join(', ') || 'none'}.`]);
     process.exitCode = survivors.length === 0 ? 0 : 1;

@@ -39,7 +39,7 @@ Examples:
     )
     .action(async (options) => {
       const { runSite } = await import('./servers/run-site.ts');
-      process.exitCode = await runSite(folder, options);
+      await runSite(folder, options);
     });
 }
 

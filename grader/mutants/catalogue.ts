@@ -2,9 +2,10 @@
  * Writes a catalogue after a mutation test: a page in `catalogues/` that lists each mutant with the scenarios that kill
  * it, and the same record as JSON.
  */
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+
+import { readFile } from 'node:fs/promises';
 import { allLabs } from '../../labs/optional.ts';
+import { OutputFile } from '../output/file.ts';
 import { killsText, recordedKills, renewedKills } from './killers.ts';
 import { mutants } from './mutants.ts';
 import type { MutationResult } from './mutation-test.ts';
@@ -18,14 +19,31 @@ export function measurementIn(text: string): readonly string[] {
   return paragraph === null ? [] : [paragraph[0]];
 }
 
+/** The page of a catalogue, and the record of its kills beside it. */
+export interface CatalogueFiles {
+  readonly page: OutputFile;
+  readonly kills: OutputFile;
+}
+
+export function catalogueFiles(path: string): CatalogueFiles {
+  const page = new OutputFile(path, { inputs: [], makesFolder: true });
+  const isOwn = (content: Buffer): boolean => content.includes('"killers"');
+  const kills = new OutputFile(`${path.replace(/\.md$/, '')}.json`, {
+    inputs: [path],
+    isOwn,
+    makesFolder: true,
+  });
+  return { page, kills };
+}
+
 /**
- * Writes the page to `file`, and the JSON beside it. A test may have played only some mutants, or `only` some
+ * Writes the page and the kills. A test may have played only some mutants, or `only` some
  * scenarios. The others then keep their recorded kills, and the page keeps its old figures.
  *
  * @returns The ids of the tested mutants that have no killer in the new record.
  */
 export async function writeCatalogue(
-  file: string,
+  files: CatalogueFiles,
   results: readonly MutationResult[],
   { only, seeds }: { readonly only?: readonly string[]; readonly seeds?: number },
 ): Promise<readonly string[]> {
@@ -41,11 +59,10 @@ export async function writeCatalogue(
   const isFullTest = only === undefined && found.size === all.length;
   const measured = isFullTest
     ? measurement(results, seeds)
-    : measurementIn(await readFile(file, 'utf8').catch(() => ''));
-  await mkdir(dirname(file), { recursive: true });
-  await writeFile(file, page(rows, allLabs, measured));
+    : measurementIn(await readFile(files.page.path, 'utf8').catch(() => ''));
+  files.page.write(page(rows, allLabs, measured));
   const json = killsText(rows.map(({ mutant, ...kills }) => [mutant.id, kills]));
-  await writeFile(`${file.replace(/\.md$/, '')}.json`, json);
+  files.kills.write(json);
   return rows.flatMap(({ mutant, killers }) =>
     found.has(mutant) && killers.length === 0 ? mutant.id : [],
   );

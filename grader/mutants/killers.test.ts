@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
-import { measurementIn, writeCatalogue } from './catalogue.ts';
+import { catalogueFiles, measurementIn, writeCatalogue } from './catalogue.ts';
 import { killersFirst, recordedKills, renewedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import { mutantsOf } from './mutant.ts';
@@ -74,7 +74,9 @@ it('a test of one mutant renews its row, keeps the others, and names a survivor'
   const [raft = expect.fail(), other = expect.fail()] = mutants;
   const gradings = [{ base: 1, failures: [], seeds: 0, hardestSetup: null, ignoredCrash: null }];
   const path = join(mkdtempSync(join(tmpdir(), 'catalogue-')), 'mutants');
-  expect(await writeCatalogue(`${path}.md`, [{ raft, gradings }], {})).toEqual([raft.id]);
+  expect(await writeCatalogue(catalogueFiles(`${path}.md`), [{ raft, gradings }], {})).toEqual([
+    raft.id,
+  ]);
   const record = JSON.parse(readFileSync(`${path}.json`, 'utf8'));
   expect([record[raft.id].killers, record[other.id]]).toEqual([[], recordedKills(other)]);
 });

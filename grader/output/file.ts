@@ -54,6 +54,11 @@ export class OutputFile {
     this.#checkAccess(this.#place, options);
   }
 
+  /** True for a pipe or a device, which keeps all that is written to it. */
+  get isStream(): boolean {
+    return this.#place === null;
+  }
+
   /** Replaces the file. A command can do that more than once. */
   write(content: string | Uint8Array): void {
     if (this.#place === null) {
@@ -164,9 +169,17 @@ export function optionalOutput(
   return path === undefined ? undefined : new OutputFile(path, options);
 }
 
-/** Writes a file whose name the kit has chosen, in a folder that belongs to the kit, such as a picture in `out/`. */
+/**
+ * Writes a file whose name the kit has chosen, in a folder that belongs to the kit, such as a picture in `out/`. A link of
+ * that name is replaced, and not followed.
+ */
 export function writeKitFile(path: string, content: string | Uint8Array): void {
-  new OutputFile(path, { inputs: [], isOwn: () => true, makesFolder: true }).write(content);
+  const draft = draftBeside(path);
+  try {
+    writeWhole(path, content, { draft: draft.path });
+  } finally {
+    draft.discard();
+  }
 }
 
 function draftBeside(place: string): OutputDraft {

@@ -18,8 +18,11 @@ export type FileMap = ReadonlyMap<string, string | Uint8Array>;
 export interface OutputFolderOptions {
   /** The folders whose whole content the command reads. The output must not lie in one of them. */
   readonly inputs: readonly (string | undefined)[];
-  /** A name that each complete output has at its top, such as `manifest.json`. It is the last to appear. */
-  readonly mark: string;
+  /**
+   * A name that each complete output has at its top, such as `manifest.json`. It is the last to appear. A folder with this
+   * name is compared with the new output, and any other one with files is refused before the work begins.
+   */
+  readonly mark?: string;
 }
 
 /**
@@ -32,7 +35,7 @@ export class OutputFolder {
   /** The path as the user has spelled it. */
   readonly path: string;
   readonly #place: string;
-  readonly #mark: string;
+  readonly #mark: string | undefined;
 
   /**
    * Checks the path, and changes nothing.
@@ -48,7 +51,8 @@ export class OutputFolder {
     if (!fs.statSync(this.#place).isDirectory()) throw this.#notEmpty();
     const names = contentOf(this.#place);
     const hasDraft = listFolderSync(this.#place).length > names.length;
-    if (names.length > 0 && !hasDraft && !names.includes(mark)) throw this.#notEmpty();
+    if (names.length > 0 && !hasDraft && !names.some((name) => name === mark))
+      throw this.#notEmpty();
   }
 
   /**
@@ -108,6 +112,11 @@ export async function writeFiles(folder: string, files: FileMap): Promise<void> 
     writeInto(draft, files);
     for (const name of files.keys()) moveFile(join(draft, name), join(folder, name));
   });
+}
+
+/** Removes files from a folder. The caller has checked that the kit made them, or has kept a copy. */
+export function removeFiles(folder: string, names: readonly string[]): void {
+  for (const name of names) fs.rmSync(join(folder, name), { force: true });
 }
 
 /** Replaces a folder whose name and content belong to the kit, such as `dist`. The old one stays until `fill` is done. */

@@ -4,16 +4,24 @@
  *
  * A hash of the results and the reports shows whether the two files still belong together.
  */
+
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { writeWhole } from '../../base/whole-file.ts';
 import type { RunReport } from '../../class/formats/test-result.ts';
+import { OutputFile } from '../../output/file.ts';
 
-export const reportsFileOf = (resultsFile: string): string => `${resultsFile}.reports`;
+const reportsFileOf = (resultsFile: string): string => `${resultsFile}.reports`;
 
-export function writeReports(resultsFile: string, reports: readonly RunReport[]): void {
-  const stored = { version: 1, hash: hashOf(resultsFile, reports), reports };
-  writeWhole(reportsFileOf(resultsFile), JSON.stringify(stored));
+/** The file for the reports of a results file. */
+export function reportsOutput(resultsFile: string): OutputFile {
+  const isOwn = (content: Buffer): boolean =>
+    /^\{"version":\d+,"hash":/.test(content.toString('utf8', 0, 30));
+  return new OutputFile(reportsFileOf(resultsFile), { inputs: [], isOwn });
+}
+
+/** The content for {@link reportsOutput}. The results file must be written first. */
+export function reportsText(resultsFile: string, reports: readonly RunReport[]): string {
+  return JSON.stringify({ version: 1, hash: hashOf(resultsFile, reports), reports });
 }
 
 /**

@@ -53,18 +53,17 @@ interface SolutionOptions {
 async function writeSolution(name: string, options: SolutionOptions): Promise<void> {
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
   const { solutionFiles, solvedLabs } = await import('../../publish/handout/solutions/solution.ts');
-  const { writeFiles } = await import('../../output/folder.ts');
+  const { OutputFolder } = await import('../../output/folder.ts');
   const { kitText } = await import('../../publish/handout/kit-files.ts');
   const { allLabs } = await import('../../../labs/optional.ts');
-  const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
   // Lab 2S has a TLA+ module as its solution, which is just copied.
   const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined && !solvedLabs.includes(lab)) throw await noSolution(name, solvedLabs);
   const folder = options.out ?? inProject(`out/solution-${lab}`);
-  checkNewFolder(folder);
+  const out = new OutputFolder(folder, { inputs: [], mark: module ?? 'README.md' });
   if (module !== undefined) {
-    await writeFiles(folder, new Map([[module, await kitText(`labs/solutions/${lab}/${module}`)]]));
+    await out.write(new Map([[module, await kitText(`labs/solutions/${lab}/${module}`)]]));
     print([
       `The model solution of lab ${lab} is ${join(folder, module)}. Release it after the last extension has ended.`,
       'It states rules of Raft, so it also helps with the other labs.',
@@ -79,7 +78,7 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
     throw new UsageError('Lab 2H does not work in Go. Add --language typescript.');
   }
   const included = course?.labs.map(({ id }) => id);
-  await writeFiles(folder, await solutionFiles(lab, language, included));
+  await out.write(await solutionFiles(lab, language, included));
   print([
     `The model solution up to lab ${lab}${language === 'go' ? ' in Go' : ''} is ${folder}. Release it after the last extension has ended.`,
     "Hand it out as a zip, apart from the students' folder. Its README.md says how to build on it and keep one's own work.",

@@ -3,17 +3,19 @@
  *
  * A whole site takes minutes. So `--serve` begins with a draft, in which the slow pages are made when they are opened.
  */
-import { rm } from 'node:fs/promises';
+
 import type { Server } from 'node:http';
 import { setFlagsFromString } from 'node:v8';
 import { publicCourse } from '../../grade/course/public-part.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { OutputFolder, replaceKitFolder } from '../../output/folder.ts';
 import type { SiteAudience } from '../../publish/site/guides.ts';
 import { SiteMaker } from '../../publish/site/make.ts';
 import { SERVE_COMMAND, SITE_ADDRESS, SITE_PORT } from '../../viewer/serving.ts';
 import { openCourse } from '../common/course.ts';
-import { checkNewFolder } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';
+import { leakRefusal } from '../init.ts';
 import { addressOf } from './page-server.ts';
 import { sitePort } from './site-port.ts';
 import { startSiteServer } from './site-server.ts';
@@ -34,67 +36,76 @@ interface SiteFlags {
   readonly jobs?: number;
 }
 
-/**
- * Returns the exit code: 1 if a site for students reveals parts of the solution.
- *
- * @param usualFolder - The folder to use without `--out`. Its content is replaced.
- */
-export async function runSite(usualFolder: string, flags: SiteFlags): Promise<0 | 1> {
+/** @param usualFolder - The folder to use without `--out`. It is replaced. */
+export async function runSite(usualFolder: string, flags: SiteFlags): Promise<void> {
   const { out, for: audience, serve = false, url, jobs } = flags;
   const applied = await openCourse(flags.course);
   const course = applied === null ? undefined : publicCourse(applied);
-  // The port is checked before the folder is emptied. If it is in use, another server may be showing that folder.
   // Without --serve, `port` and `warning` are not used.
   const { port = 0, warning = [] } = serve ? await sitePort(SITE_PORT, flags.port) : {};
-  if (out === undefined) await rm(usualFolder, { recursive: true, force: true });
-  else checkNewFolder(out);
+  const named = out === undefined ? null : new OutputFolder(out, { inputs: [] });
   const folder = out ?? usualFolder;
   // The site shows runs of many mutants. Each is new code that runs only briefly, so inlining costs V8 more time than
   // it saves.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
-  const maker = await SiteMaker.open(folder, audience, { url, course, jobs });
+  const openMaker = (place: string) => SiteMaker.open(place, audience, { url, course, jobs });
+  const serveDraft = async (maker: SiteMaker, place: string): Promise<Server> => {
+    print(['Making the home page…']);
+    await maker.draft();
+    return announce(await startSiteServer(place, maker, port), warning);
+  };
 
-  // A site for students never gets a draft, because it must be searched for parts of the solution before it is served.
-  if (!serve || audience === 'students') {
-    const code = await finish(maker, folder);
-    if (code !== 0) return code;
-    if (serve) announce(await startSiteServer(folder, undefined, port), warning);
-    else print(HOW_TO_SERVE);
-    return 0;
-  }
-
-  // Serve a draft at once. Only a site in the folder of --out is then completed.
-  print(['Making the home page…']);
-  await maker.draft();
-  const server = await startSiteServer(folder, maker, port);
-  announce(server, warning);
-  if (out === undefined) {
+  // A site for students is never served early, because it must first be searched for parts of the solution.
+  const servesEarly = serve && audience !== 'students';
+  if (servesEarly && named === null) {
+    const place = temporaryFolder();
+    await serveDraft(await openMaker(place), place);
     print(['Recorded runs are made when you open them. To publish the site, leave out --serve.']);
-    return 0;
+    return;
   }
-  print([`${folder} is not complete yet.`]);
-  return finish(maker, folder).catch((error: unknown) => {
-    server.close().closeAllConnections();
+
+  let early = null as Server | null;
+  const build = async (place: string): Promise<void> => {
+    const maker = await openMaker(place);
+    if (servesEarly) {
+      early = await serveDraft(maker, place);
+      print([`${folder} is not complete yet.`]);
+    }
+    await finish(maker, folder);
+  };
+  const built = named === null ? replaceKitFolder(folder, build) : named.fill(build);
+  await built.catch((error: unknown) => {
+    early?.close().closeAllConnections();
     throw error;
   });
+  if (early !== null) {
+    // The files have moved, so a new server takes over the address.
+    const earlyPort = Number(new URL(addressOf(early)).port);
+    early.close().closeAllConnections();
+    await startSiteServer(folder, undefined, earlyPort);
+  }
+  print([`The site is ${folder}. Its stories, playgrounds and lab page need a web server.`]);
+  if (!serve) print(HOW_TO_SERVE);
+  else if (early === null) announce(await startSiteServer(folder, undefined, port), warning);
 }
 
-/** Makes all remaining pages, and prints any parts of the solution that were found in them. Returns the exit code. */
-async function finish(maker: SiteMaker, folder: string): Promise<0 | 1> {
+/**
+ * Makes all remaining pages.
+ *
+ * @throws UsageError if a site for students reveals parts of the solution.
+ */
+async function finish(maker: SiteMaker, folder: string): Promise<void> {
   const progress = new ProgressLine();
   const leaks = await maker
     .finish((done, all) => progress.show(`Made ${done} of ${all} parts of the site`))
     .finally(() => progress.clear());
+  if (leaks.length === 0) return;
   print(leaks.map(({ file, what }) => `${file}: ${what}`));
-  if (leaks.length > 0) {
-    print([`DO NOT PUBLISH ${folder}. It contains parts that no student may get.`]);
-    return 1;
-  }
-  print([`The site is ${folder}. Its stories, playgrounds and lab page need a web server.`]);
-  return 0;
+  throw leakRefusal(folder);
 }
 
-function announce(server: Server, warning: readonly string[]): void {
+function announce(server: Server, warning: readonly string[]): Server {
   for (const line of warning) console.error(line);
   print([`It is at ${addressOf(server)} — to stop, press Ctrl-C.`]);
+  return server;
 }

@@ -1,9 +1,10 @@
 /**
  * `raft-lab spec agreement`: reruns TLC to verify the stored verdicts against which the kit's own checker is tested.
  */
-import { writeFile } from 'node:fs/promises';
+
 import { isDeepStrictEqual } from 'node:util';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { writeKitFile } from '../../output/file.ts';
 import { UsageError } from '../command-line.ts';
 import { paint, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
@@ -47,7 +48,7 @@ export function addAgreement(program: CommandUnknownOpts): void {
         if (names.length > 0 && found.tlc !== known.tlc) {
           throw new UsageError(`${FILE} is from ${known.tlc}, not ${found.tlc}. Name no cases.`);
         }
-        await writeFile(FILE, `${JSON.stringify(found, null, 2)}\n`);
+        writeKitFile(FILE, `${JSON.stringify(found, null, 2)}\n`);
         print([`Wrote ${FILE}.`]);
       } else process.exitCode = isDeepStrictEqual(found, known) ? 0 : 1;
     });

@@ -5,7 +5,6 @@
  */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeText } from '../../base/decode.ts';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
@@ -41,10 +40,11 @@ import { defaultJobs, raftJobs } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { familyOf, specFile } from '../../formal/tla/tlc/models.ts';
 import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
-import { isInside } from '../../sandbox/files/paths.ts';
+import { OutputFolder } from '../../output/folder.ts';
+import { readFiles } from '../../publish/handout/files.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
-import { checkNewFolder, read } from '../common/files.ts';
+import { read } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
@@ -142,11 +142,11 @@ async function writeWrong(
   if (mistake === undefined || others.length > 0) {
     throw new UsageError(`--out needs the name of one mistake, such as ${mistake?.id}.`);
   }
-  checkNewFolder(out);
-  if (isInside(folder, out))
-    throw new UsageError(`${out} is inside ${folder}. Name a folder outside it.`);
-  await cp(folder, out, { recursive: true });
-  await writeFile(join(out, correct.at.file), textWith(correct.text, mistake));
+  const { file } = correct.at;
+  const copy = new OutputFolder(out, { inputs: [folder], mark: file });
+  await copy.write(
+    new Map([...(await readFiles(folder)), [file, textWith(correct.text, mistake)]]),
+  );
   print([
     ...mistakeLines(mistake),
     `To check it: npx raft-lab spec --folder ${JSON.stringify(out)}`,

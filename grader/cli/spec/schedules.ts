@@ -1,5 +1,5 @@
 /** Finds the counterexamples that the labs play. */
-import { writeFile } from 'node:fs/promises';
+
 import { labs } from '../../../labs/index.ts';
 import { counterexampleOf, counterexamplesText } from '../../formal/conformance/schedule.ts';
 import { specStates } from '../../formal/conformance/spec-state.ts';
@@ -11,6 +11,7 @@ import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import type { SpecOptions } from './check-models.ts';
 import { findByName } from './model-names.ts';
+import { specOutput } from './spec-output.ts';
 
 /**
  * Prints or writes the schedules of weakenings: their shortest counterexamples. Without names it takes all weakenings.
@@ -20,6 +21,7 @@ export async function writeSchedules(
   { out, ...options }: SpecOptions & { readonly out?: string },
 ): Promise<0 | 1> {
   if (options.simulate) throw new UsageError('--as-scenario needs a search. Leave out --simulate.');
+  const file = out === undefined ? undefined : specOutput(out, options.folder);
   const schedules: Counterexample[] = [];
   const without: string[] = [];
   const all = await findByName(
@@ -40,9 +42,9 @@ export async function writeSchedules(
     else without.push(`${name} has no schedule: ${weakening.violates} is a liveness property.`);
   }
   const text = counterexamplesText(schedules);
-  if (out === undefined) print([text.trimEnd()]);
+  if (file === undefined) print([text.trimEnd()]);
   else {
-    await writeFile(out, text);
+    file.write(text);
     print([`Wrote ${counted(schedules.length, 'schedule')} to ${out}.`]);
   }
   print(without);

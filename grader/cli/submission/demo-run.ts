@@ -1,8 +1,9 @@
 /** The demo, which fits on one screen. */
-import { mkdir, writeFile } from 'node:fs/promises';
+
 import { labs } from '../../../labs/index.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
+import { writeKitFile } from '../../output/file.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { failureReport, totals, wrapText } from '../../run/report/terminal.ts';
@@ -53,8 +54,7 @@ async function showReference(): Promise<boolean> {
   });
   process.stdout.write('\n');
   print(totals(grade, paint).map((line) => `  ${line}`));
-  await mkdir(inKit('out'), { recursive: true });
-  await writeFile(inKit('out/reference.json'), resultsText(grade));
+  writeKitFile(inKit('out/reference.json'), resultsText(grade));
   return grade.earned === grade.points;
 }
 

@@ -1,7 +1,6 @@
 /** Packs a student's work into a zip file, and grades that file as an instructor does. */
 
-import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, relative } from 'node:path';
+import { relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { importedFiles } from '../../class/intake/imported-files.ts';
@@ -10,6 +9,7 @@ import { buildPrograms } from '../../grade/build.ts';
 import { codeIn } from '../../grade/code.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
+import { OutputFile } from '../../output/file.ts';
 import type { FileMap } from '../../output/folder.ts';
 import { zipped } from '../../publish/handout/files.ts';
 import { kitSkeleton } from '../../publish/handout/kit-files.ts';
@@ -29,7 +29,7 @@ import { refuseOn, UsageError } from '../command-line.ts';
 import { prepareWork } from '../common/begin-labs.ts';
 import { buildNotes, whileBuilding } from '../common/building.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
-import { checkOutput, requireLanguage } from '../common/files.ts';
+import { requireLanguage } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -50,6 +50,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   const labs = selectLabs({ ...options, from });
   await prepareWork(folder, labs);
   if (!/\.zip$/i.test(out)) throw new UsageError(`--out ${out}: the name must end in .zip.`);
+  const zip = new OutputFile(out, { inputs: [folder, options.course], makesFolder: true });
   const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
   const mains = mainFilesOf(labs);
   if (mains.includes(RAFT_FILE)) requireLanguage(folder, 'pack');
@@ -66,9 +67,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
     for (const main of packed) {
       await whileBuilding(folder, () => compile(path, { main }), [main]).catch(refuse);
     }
-    await mkdir(dirname(out), { recursive: true });
-    checkOutput(out);
-    await writeFile(out, archive);
+    zip.write(archive);
     print([`Wrote ${counted(code.size, 'file')} to ${out}. Grading it now.`]);
     print((await contractNotes(path)).map((note) => paint('yellow', plainly(`Note: ${note}`))));
     const grade = await gradeWithProgress({ folder: path, labs, programs }, options);

@@ -109,7 +109,10 @@ export async function addStarters(
   const added = [...(await readStarters(project))]
     .filter(([path, text]) => mustWrite(path, text))
     .filter(([path]) => staysIn(project, path));
-  await writeFiles(project, new Map(added));
+  // A first file comes after its group, so that the next command adds what is missing after a kill.
+  const isFirst = ([path]: readonly [string, unknown]): number =>
+    Number(path === `skeleton/${starterOf(path)}`);
+  await writeFiles(project, new Map(added.toSorted((a, b) => isFirst(a) - isFirst(b))));
   return added.map(([path]) => path);
 }
 

@@ -2,10 +2,9 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isRecord } from '../../base/objects.ts';
-import { type FileMap, writeFiles } from '../../output/folder.ts';
+import { type FileMap, removeFiles, writeFiles } from '../../output/folder.ts';
 import { counted } from '../../run/report/words.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { jsonText, zipped } from './files.ts';
@@ -51,8 +50,8 @@ export async function updateFiles(
       `Replaced ${counted(replaced.size, 'file')} of the kit. Any edits of yours are in ${join(out, name)}.`,
     );
   }
-  for (const path of deleted) await rm(join(out, path));
   await writeFiles(out, merged);
+  removeFiles(out, deleted);
   return notes;
 }
 

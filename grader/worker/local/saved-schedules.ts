@@ -1,7 +1,9 @@
 /** The schedules in a student's folder. Each is a run that failed once, and must not fail again. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { folderAround } from '../../grade/code.ts';
+import { writeKitFile } from '../../output/file.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import { readSchedule, ScheduleError, scheduleText } from '../../run/search/file.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
@@ -63,23 +65,11 @@ export async function saveSchedule(
   schedule: Schedule,
 ): Promise<string> {
   const folder = folderAround(raft);
-  await mkdir(join(folder, FOLDER), { recursive: true });
   const text = scheduleText(schedule);
   for (let number = 1; ; number++) {
     const suffix = number === 1 ? '' : `-${number}`;
     const file = join(folder, FOLDER, `${name}${suffix}.json`);
-    const isSaved = await writeUnlessTaken(file, text);
-    if (isSaved) return file;
+    if (!existsSync(file)) writeKitFile(file, text);
+    if ((await readFile(file, 'utf8')) === text) return file;
   }
-}
-
-/** Creates a file, unless it exists. Returns true if the file has this text afterwards. */
-function writeUnlessTaken(file: string, text: string): Promise<boolean> {
-  return writeFile(file, text, { flag: 'wx' }).then(
-    () => true,
-    async (error: NodeJS.ErrnoException) => {
-      if (error.code === 'EEXIST') return (await readFile(file, 'utf8')) === text;
-      throw error;
-    },
-  );
 }

@@ -5,12 +5,13 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { goLibrary } from '../../../grade/go/library.ts';
 import { findGo } from '../../../grade/go/toolchain.ts';
 import { temporaryFolder } from '../../../grade/process/cleanup.ts';
+import { writeKitFile } from '../../../output/file.ts';
 import { writeFiles } from '../../../output/folder.ts';
 import {
   GO_LAUNCH,
@@ -109,7 +110,10 @@ async function completeModule(folder: string): Promise<void> {
   const missing = Object.entries(goLibrary()).filter(
     ([path]) => !has(path) && (path === 'go.mod' || !hasContract),
   );
-  await writeFiles(folder, new Map(missing));
+  // That file comes last, so that the next command adds what is missing after a kill.
+  const isLast = ([path]: readonly [string, string]): number =>
+    Number(path === 'contract/contract.go');
+  await writeFiles(folder, new Map(missing.toSorted((a, b) => isLast(a) - isLast(b))));
   // The message names a folder once: `contract/contract.go` becomes `contract/`.
   const names = new Set(missing.map(([path]) => path.replace(/\/.*/, '/')));
   if (names.size > 0) print(['', `Added ${[...names].join(' and ')}, which the test needs.`]);
@@ -143,7 +147,7 @@ function runInDelve(delve: string, cwd: string): void {
   ]);
   const work = temporaryFolder();
   // Delve runs to the test's breakpoint, and then steps on.
-  writeFileSync(join(work, 'init'), 'continue\nstep\n');
+  writeKitFile(join(work, 'init'), 'continue\nstep\n');
   const args = [
     ...['test', '--init', join(work, 'init'), '--output', join(work, 'test.exe')],
     ...['--allow-non-terminal-interactive', ...GO_LAUNCH.dlvFlags, '--', ...GO_LAUNCH.args],
@@ -151,6 +155,5 @@ function runInDelve(delve: string, cwd: string): void {
   const env = { ...process.env, [STOP_VARIABLE]: '1' };
   // The call blocks, so that Ctrl+C pauses the test and does not end this process before Delve.
   const { status } = spawnSync(delve, [...args, '-test.v'], { cwd, env, stdio: 'inherit' });
-  rmSync(work, { recursive: true, force: true });
   if (status) throw new UsageError('Delve failed. Fix the error above, and repeat this command.');
 }

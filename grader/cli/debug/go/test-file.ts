@@ -9,15 +9,16 @@
  *
  * The test must compile with the contract of every release.
  */
+
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Packet } from '../../../../skeleton/contract/service.ts';
 import { codeIn } from '../../../grade/code.ts';
+import { OutputFile } from '../../../output/file.ts';
 import { STEP_TEST, STOP_VARIABLE } from '../../../publish/handout/go-launch.ts';
 import { RAFT_FILE, type SERVICE_FILE } from '../../../run/lab.ts';
 import { UsageError } from '../../command-line.ts';
-import { checkOutput } from '../../common/files.ts';
 import { GoLiterals } from './literal.ts';
 import type { ServerCall } from './server-calls.ts';
 
@@ -68,8 +69,8 @@ export async function writeStepTest(folder: string, test: GoStepTest): Promise<s
   // A test that the student has kept may declare `servedRestart` too, so the name gets this file's number.
   const fileNumber = basename(path).replace(/\D/g, '');
   const text = testText(test, body).replace(AFTER_SERVED_RESTART, fileNumber);
-  checkOutput(path);
-  writeFileSync(path, `${headingOf(text)}\n${text}`);
+  // The path is free, or `earlierTest` has checked the content of its file.
+  new OutputFile(path, { inputs: [], isOwn: () => true }).write(`${headingOf(text)}\n${text}`);
   return path;
 }
 
