@@ -5,10 +5,12 @@
  * A killed command leaves its draft behind, and a later command removes it. A note beside the draft proves that the kit
  * has made it, and names the process that is using it. Nothing is removed because of its name alone.
  */
+
 import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRecord } from '../base/objects.ts';
+import { orNull } from '../base/or-null.ts';
 import { isRunning, thisProcess } from '../base/process-identity.ts';
 
 const PREFIX = '.raft-lab-draft-';
@@ -42,7 +44,9 @@ export function isDraft(folder: string, name: string): boolean {
 
 /** Removes the drafts of killed commands from a folder. */
 export function removeAbandonedDrafts(folder: string): void {
-  for (const name of readdirSync(folder).filter((one) => one.endsWith(NOTE))) {
+  // A folder for handing in can be written, but not listed.
+  const names = orNull(() => readdirSync(folder)) ?? [];
+  for (const name of names.filter((one) => one.endsWith(NOTE))) {
     const draft = name.slice(0, -NOTE.length);
     const note = noteOn(folder, draft);
     // The draft of another machine stays, because its command may still run.

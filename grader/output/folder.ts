@@ -65,6 +65,8 @@ export class OutputFolder {
     const place = this.#place;
     // An existing folder must stay the same one. It can be a mounted disk, or the current folder of a shell.
     const home = fs.existsSync(place) ? place : dirname(place);
+    // A command that was killed just after it had created the folder has left its note beside it.
+    if (home === place) removeAbandonedDrafts(dirname(place));
     return await withDraft(home, async (draft) => {
       const result = await fill(draft);
       if (!fs.existsSync(place)) fs.renameSync(draft, place);

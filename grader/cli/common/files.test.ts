@@ -2,15 +2,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
-import { checkNewFolder, checkSubmission } from './files.ts';
+import { checkSubmission } from './files.ts';
 
 it('a folder with only system files is empty, unlike one with another hidden file', () => {
   const folder = temporaryFolder();
   for (const file of ['.DS_Store', '._raft.ts', 'Thumbs.db']) writeFileSync(join(folder, file), '');
-  expect(() => checkNewFolder(folder)).not.toThrow();
   expect(() => checkSubmission(folder)).toThrow('It is empty.');
   writeFileSync(join(folder, '.gitignore'), '');
-  expect(() => checkNewFolder(folder)).toThrow('is not an empty folder');
+  expect(() => checkSubmission(folder)).toThrow('Found instead: .gitignore.');
 });
 
 it.each([

@@ -42,7 +42,7 @@ describeSlow('the served site', () => {
     it(
       'shows the first step as a success, and has the work again after a restart',
       async () => {
-        // The command replaces out/site, so it runs in a copy.
+        // The command keeps a cache in the kit, so it runs in a copy.
         const { kit, raftLab } = copyOfKit();
         onTestFinished(() => rmSync(kit, { recursive: true, maxRetries: 5 }));
         const browser = await openBrowser();
