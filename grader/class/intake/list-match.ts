@@ -9,6 +9,7 @@ import { PERSON_FIELDS, type Person } from '../formats/person.ts';
 import { grouped } from '../lists/match-rows.ts';
 import { splitLogin } from './export-names.ts';
 import { foreignNumbers, moodleGroups } from './moodle-groups.ts';
+import { TypedNames } from './partial-names.ts';
 import { isOfUnknownGroup, partnershipsIn, tutorialsIn } from './partners.ts';
 import {
   contains,
@@ -16,10 +17,7 @@ import {
   findPerson,
   identifiedBy,
   isSamePerson,
-  isWeakMatch,
   namesakesOf,
-  otherWordsIn,
-  wordsOf,
 } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
 import { type ClassSubmission, type Contest, idOf } from './submissions.ts';
@@ -67,13 +65,6 @@ export function withSameGroupNames(list: readonly Person[]): readonly Person[] {
   });
 }
 
-/** Returns the texts that occur more often than `most`. */
-function moreOftenThan(most: number, texts: readonly string[]): readonly string[] {
-  const counts = new Map<string, number>();
-  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return [...counts].flatMap(([text, count]) => (count > most ? text : []));
-}
-
 /** A record in a submission whose fields name several people on the class list. */
 export interface MatchConflict {
   /** The name of the submission. */
@@ -117,7 +108,7 @@ export function withClassList(
     exported: new PeopleIndex(
       submissions.filter(({ isEarlier }) => !isEarlier).flatMap(({ people }) => people),
     ),
-    common: commonWords(submissions),
+    typedNames: new TypedNames(submissions.map(({ id }) => id)),
   };
 
   // Looks up the people of each submission on the list.
@@ -249,8 +240,7 @@ interface MatchContext {
   readonly inTeams: readonly Person[];
   /** The people whom the export names. */
   readonly exported: PeopleIndex;
-  /** See `commonWords`. */
-  readonly common: ReadonlySet<string>;
+  readonly typedNames: TypedNames;
 }
 
 /**
@@ -268,7 +258,7 @@ function candidatesFor(record: Person, name: string, list: PeopleIndex): readonl
 /** Returns a submission with its people as the class list describes them. */
 function matched(
   submission: ClassSubmission,
-  { list, inTeams, exported, common }: MatchContext,
+  { list, inTeams, exported, typedNames }: MatchContext,
 ): ClassSubmission {
   const { id, people } = submission;
   // Splits names that somebody typed, such as `ada+bob`, `ada & bob` or `ada_and_bob`.
@@ -299,11 +289,11 @@ function matched(
   if (people.length > 0) return filled;
   // In `ada+bbo`, the second name may be that of a missing student.
   const hasUnknown = matches.some(
-    ({ name, listed }) => listed === undefined && hasStrangeWord(wordsOf(name), common),
+    ({ name, listed }) => listed === undefined && typedNames.hasStrangeWord(name),
   );
   return {
     ...filled,
-    ...(isDoubtful(filled, common) && { match: 'partial' }),
+    ...(typedNames.isPartial(id, filled.people) && { match: 'partial' }),
     ...(hasUnknown && { hasUnknownMembers: true }),
   };
 }
@@ -336,31 +326,6 @@ export function withoutReplaced(
     const people = submission.people.filter((person) => !isReplaced(person));
     return people.length === 0 ? [] : { ...submission, people, exported: people };
   });
-}
-
-/** Words that students add to their names in the name of a file. Single letters and words with a digit count too. */
-const USUAL_WORD =
-  /\d|^(.|and|raft|labs?|project|final|main|master|skeleton|submission|solution|copy|late)$/u;
-
-/** Returns the words that are in the names of more than two submissions. */
-function commonWords(all: readonly ClassSubmission[]): ReadonlySet<string> {
-  const words = all.flatMap(({ id }) => [...new Set(wordsOf(id))]);
-  return new Set(moreOftenThan(2, words));
-}
-
-/**
- * True if the name of a submission matches a student by just one word, and also has a word that nothing explains. For
- * example, `Bob Jones` matches Bob Smith, whose login is `bob`, but is probably somebody else.
- */
-function isDoubtful({ id, people }: ClassSubmission, common: ReadonlySet<string>): boolean {
-  return (
-    people.some((person) => isWeakMatch(id, person)) &&
-    hasStrangeWord(otherWordsIn(id, people), common)
-  );
-}
-
-function hasStrangeWord(words: readonly string[], common: ReadonlySet<string>): boolean {
-  return words.some((word) => !USUAL_WORD.test(word) && !common.has(word));
 }
 
 /** True for the names `lab-raft-red`, `Red` and, from Canvas, `red`, if the group is called `Red`. */

@@ -4,6 +4,7 @@
  */
 import type { Person } from '../formats/person.ts';
 import { foreignNumbers } from '../intake/moodle-groups.ts';
+import { TypedNames } from '../intake/partial-names.ts';
 import {
   defined,
   findPerson,
@@ -36,7 +37,8 @@ export interface RowMatch<Student> {
  * 1. The row and the student share an id of the same kind, such as a login.
  * 2. The row's text is exactly the name of the student's submission.
  * 3. The row's text is any id of the student, or one of the row's ids is the name of the submission.
- * 4. They have the same name, or a text such as `lab-2a-ada` contains the other's name or id.
+ * 4. They have the same name, or a text such as `lab-2a-ada` contains the other's name or id. A part of a name is
+ *    not enough, see partial-names.ts.
  *
  * A row keeps its first match. A rule does not match if an earlier rule has already given all its students to other
  * rows.
@@ -57,13 +59,16 @@ export function matchRows<Student extends NamedPerson>(
   const unknown = students.filter(({ person }) => Object.keys(person).length === 0);
   const byOnlyId = grouped(unknown, ({ id }) => [idKey(id)]);
   // For each row, the students whose fields or whose submission's name lead to that row.
-  const inText = grouped(students, (student) => listed.find(student));
+  const typedNames = new TypedNames([...students, ...rows].map(({ id }) => id));
+  const inText = grouped(students, (student) => listed.find(student, typedNames));
 
   const byName = (row: NamedPerson): readonly Student[] => {
     const namesakes = graded.namesakesOf(row);
     // A name decides only if one student and one row have it. Several students are all returned, as an ambiguous match.
     if (namesakes.length > 1) return namesakes;
-    return listed.namesakesOf(row).length > 1 ? [] : [...graded.find(row), ...inText(row)];
+    return listed.namesakesOf(row).length > 1
+      ? []
+      : [...graded.find(row, typedNames), ...inText(row)];
   };
   const rules: readonly ((row: NamedPerson) => readonly Student[])[] = [
     (row) => graded.identifiedBy(row),
@@ -154,9 +159,12 @@ class NamedIndex<Entry extends NamedPerson> {
     return this.#entriesOf(namesakesOf(name, this.#people.near({ name })));
   }
 
-  find({ id, person }: NamedPerson): readonly Entry[] {
+  find({ id, person }: NamedPerson, typedNames: TypedNames): readonly Entry[] {
     const found = findPerson(id, person, this.#people.near(person, id));
-    return this.#entriesOf(found === undefined ? [] : [found]);
+    const isTyped = Object.keys(person).length === 0;
+    return found === undefined || (isTyped && typedNames.isPartial(id, [found]))
+      ? []
+      : this.#entriesOf([found]);
   }
 
   #entriesOf(people: readonly Person[]): readonly Entry[] {
