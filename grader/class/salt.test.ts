@@ -43,6 +43,9 @@ it('unsalted results keep their seeds in a term with a salt', () => {
     firstSeed: 7,
     seeds: 2,
   });
+  expect(
+    seedChoiceOf(gradedWith(), { given: undefined, usual: 'pepper', terms }).salt,
+  ).toBeUndefined();
   expect(() => seedChoiceOf(gradedWith(), { given: 'pepper', terms })).toThrow('without a salt');
 });
 

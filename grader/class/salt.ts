@@ -77,22 +77,30 @@ export function autograderSalt(salt: string): string {
 /**
  * Returns the seeds of an earlier grading.
  *
- * @param salts - `given` is the word of `--salt`. Without it, the salts of the folders `terms` are tried.
+ * @param salts - `given` is the word of `--salt`. Without it, `usual` and the salts of the folders `terms` are tried.
  * @throws ClassError if the salt is not that of the grading.
  */
 export function seedChoiceOf(
   { path, manifest }: Pick<ResultsDirectory, 'path' | 'manifest'>,
-  { given, terms }: { readonly given: string | undefined; readonly terms: readonly string[] },
+  {
+    given,
+    usual,
+    terms,
+  }: {
+    readonly usual?: string | undefined;
+    readonly given: string | undefined;
+    readonly terms: readonly string[];
+  },
 ): SeedChoice {
   const seeds = manifest.seeds === null ? {} : { seeds: manifest.seeds };
   if (manifest.saltHash === null) {
     if (given === undefined) return { firstSeed: manifest.firstSeed ?? 1, ...seeds };
-    throw new ClassError(
-      `${path} was graded without a salt; remove --salt, and unset RAFT_LAB_SALT`,
-    );
+    throw new ClassError(`${path} was graded without a salt; remove --salt`);
   }
   const salts =
-    given === undefined ? new Set(terms.map((term) => readSalt(saltFile(term)))) : [given];
+    given === undefined
+      ? new Set([usual, ...terms.map((term) => readSalt(saltFile(term)))])
+      : [given];
   const salt = [...salts].find((one) => one !== undefined && saltHash(one) === manifest.saltHash);
   if (salt !== undefined) return { firstSeed: 1, ...seeds, salt };
   if (given !== undefined) {

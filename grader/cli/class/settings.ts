@@ -60,7 +60,7 @@ export function newSeeds(
   return choice;
 }
 
-/** Returns the seeds of a stored grading, for a regrade or `--resume`. A flag that contradicts them stays, and is refused later. */
+/** Returns the seeds of a stored grading, for a regrade or `--resume`. Another `--seed` or `--seeds` is refused later. */
 export function storedSeeds(
   flags: SeedFlags,
   course: Course | undefined,
@@ -68,9 +68,12 @@ export function storedSeeds(
 ): SeedChoice {
   const count = flags.seeds === undefined ? {} : { seeds: flags.seeds };
   if (flags.seed !== undefined) return { firstSeed: flags.seed, ...count };
+  // The variable may have been set for other gradings.
+  const usual = process.env['RAFT_LAB_SALT'];
+  const given = flags.salt === usual ? undefined : flags.salt;
   const recorded = courseFileOf(from);
   const terms = [termOf(course, from.path), dirname(recorded ?? '.'), termOf(undefined, from.path)];
-  return { ...seedChoiceOf(from, { given: flags.salt, terms }), ...count };
+  return { ...seedChoiceOf(from, { given, usual, terms }), ...count };
 }
 
 /** Returns the level, after a trial grading at it. Without a choice, it is the strongest one that works. */
