@@ -14,11 +14,9 @@ import { blameMachine } from '../sandbox/launch/machine-fault.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import {
   attemptFolder,
-  type RecordFields,
   type ResultsDirectory,
   recordText,
   type SubmissionFiles,
-  type SubmissionRecord,
 } from './directory.ts';
 import { feedbackFiles } from './feedback.ts';
 import { unplayable } from './formats/test-result.ts';
@@ -31,6 +29,7 @@ import {
 } from './intake/open-submission.ts';
 import { TAKE_FINGERPRINTS } from './intake/reader-tasks.ts';
 import type { Attempt, ClassSubmission } from './intake/submissions.ts';
+import type { RecordFields, SubmissionRecord } from './record.ts';
 import { percentShared } from './similar/similar.ts';
 import { readFingerprints } from './similar/syntax-file.ts';
 import { codeHashOf, uploadFactsOf } from './upload-history.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { SubmissionRecord } from './directory.ts';
 import type { Attempt, ClassSubmission } from './intake/submissions.ts';
+import type { SubmissionRecord } from './record.ts';
 import { uploadFactsOf } from './upload-history.ts';
 import { type ListedFacts, recordedTimes, type UploadTime, uploadAt } from './uploads.ts';
 

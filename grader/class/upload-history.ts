@@ -5,10 +5,11 @@
  * Unchanged code keeps its time, and changed code never takes the time of an earlier upload. A time that stays unknown
  * becomes a doubt in the gradebook.
  */
-import type { SubmissionRecord } from './directory.ts';
+
 import { RAFT_FINDERS } from './intake/part-files.ts';
 import { isSamePerson } from './intake/people.ts';
 import type { Attempt, ClassSubmission } from './intake/submissions.ts';
+import type { SubmissionRecord } from './record.ts';
 import {
   type ListedFacts,
   minuteOf,

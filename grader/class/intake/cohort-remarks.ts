@@ -1,11 +1,12 @@
 /** The lines in which a grading says how it found and matched the submissions. */
 import type { Person } from '../formats/person.ts';
 import { grouped } from '../lists/match-rows.ts';
+import type { Contest } from '../record.ts';
 import { idFor, type ListMatching, type MatchConflict } from './list-match.ts';
 import { GROUP_MAX, tutorialsIn } from './partners.ts';
 import { ID_FIELDS, idKey, namesakesOf } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
-import type { ClassSubmission, Contest, HandedInClass } from './submissions.ts';
+import type { ClassSubmission, HandedInClass } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
 /** The lines about the places of the submissions in the export, and about their owners. */

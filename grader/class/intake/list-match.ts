@@ -7,6 +7,7 @@
  */
 import { PERSON_FIELDS, type Person } from '../formats/person.ts';
 import { grouped } from '../lists/match-rows.ts';
+import type { Contest } from '../record.ts';
 import { splitLogin } from './export-names.ts';
 import { foreignNumbers, moodleGroups } from './moodle-groups.ts';
 import { TypedNames } from './partial-names.ts';
@@ -20,7 +21,7 @@ import {
   namesakesOf,
 } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
-import { type ClassSubmission, type Contest, idOf } from './submissions.ts';
+import { type ClassSubmission, idOf } from './submissions.ts';
 
 /** Returns a class list with one row for each student, and one spelling for each group. */
 export function tidied(list: readonly Person[]): readonly Person[] {

@@ -6,8 +6,8 @@
 import { createHash } from 'node:crypto';
 import { visible } from '../../run/report/visible.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
-import type { SubmissionRecord } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
+import type { Contest, DoubtfulMatch, SubmissionRecord } from '../record.ts';
 import type { ListedFacts, UploadTime } from '../uploads.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, canvasFileOf, filesOf, isLateAttempt, type Part } from './attempts.ts';
@@ -43,22 +43,6 @@ export interface ClassSubmission {
   readonly canvasFile?: string | undefined;
   /** Oldest first; empty if nothing was handed in. */
   readonly attempts: readonly Attempt[];
-}
-
-/**
- * `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand.
- * `contested`: the student has no submission, but may have a part in an upload, see `Contest`.
- */
-export type DoubtfulMatch = 'none' | 'partial' | 'contested';
-
-/** An upload that may be that of a student without a submission. */
-export interface Contest {
-  /**
-   * `conflict`: its fields name this student and another one. `group`: it is from a group that the class list lacks.
-   * `partner`: it is from a member of the student's group. `ignored`: it has the student's name, but is no code or archive.
-   */
-  readonly kind: 'conflict' | 'group' | 'partner' | 'ignored';
-  readonly upload: string;
 }
 
 export interface Attempt extends UploadTime {

@@ -1,6 +1,7 @@
 /** Reads the `submission.json` of any release as today's record. */
-import type { SubmissionRecord } from '../directory.ts';
+
 import { isOfUnknownGroup } from '../intake/partners.ts';
+import type { SubmissionRecord } from '../record.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
 
 /** A record of any version. */
