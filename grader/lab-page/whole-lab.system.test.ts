@@ -15,8 +15,12 @@ withBrowser('the labs in a browser', () => {
       const { page, goOffline } = await visit();
       await page.locator('[data-offline="ready"]').waitFor();
       goOffline();
+      await page.getByRole('link', { name: 'Raft labs' }).click();
+      await page.getByText('That page needs a connection.').waitFor();
       await page.reload();
       expect(await pointsOn(page)).toBe(0);
+      await page.getByRole('link', { name: 'Raft labs' }).waitFor({ state: 'detached' });
+      expect(await page.locator('a[target]').count()).toBe(0);
       await typeFirstStep(page);
       await page.keyboard.press('Control+Enter');
       const passed = page.locator('[data-scenario="2A.6"][data-verdict="passed"]');

@@ -2,12 +2,13 @@
  * Rules for the names of the student's files: which are allowed, and which labs they belong to. An allowed name is
  * valid in a zip file and on every file system.
  */
-import { lab as lab2S } from '../../../labs/2S/lab.ts';
-import { type Feature, modulesOf, SERVICE_FILE } from '../../run/lab.ts';
+import { type Feature, SERVICE_FILE } from '../../run/lab.ts';
 import { EXTENSIONS, isIgnored } from '../../sandbox/compile/import-rules.ts';
 import { originalName } from '../../sandbox/files/saved-files.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
+/** The module of lab 2S. To import the lab would add it to the script in the page's HTML. */
+const MODULE_FILE = 'Specify.tla';
 const PATH_MAX = 200;
 /** Matches a character that Windows forbids in a name, a quotation mark of any kind, or a control character. */
 const FORBIDDEN_CHARACTER = /[\\:*?"'`<>|\p{Cc}]/u;
@@ -57,7 +58,7 @@ export function isTla(path: string): boolean {
  */
 export function moduleIn(path: string): string | undefined {
   const name = originalName(path.toLowerCase().replace(FOLDERS_OR_TXT, ''));
-  return modulesOf([lab2S]).find((module) => module.toLowerCase() === name);
+  return name === MODULE_FILE.toLowerCase() ? MODULE_FILE : undefined;
 }
 
 export function filesWhere(files: SourceFiles, isWanted: (path: string) => boolean): SourceFiles {

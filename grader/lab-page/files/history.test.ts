@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FakeBrowser } from './storage.test-helper.ts';
+import { FakeBrowser, IN_2A } from './storage.test-helper.ts';
 import type { Work } from './work.ts';
 
 const MINE = Array.from({ length: 100 }, (_, at) => `my line ${100_000 + at}\n`).join('');
@@ -57,15 +57,15 @@ it('the copy of the last download gives way to the present work', () => {
 it('restoring keeps the present work', () => {
   const { work } = begun();
   work.write('log.ts', 's');
-  work.restore(work.earlier.value[0] ?? expect.fail());
+  work.restore(work.earlier.value[0] ?? expect.fail(), IN_2A.lab);
   expect([work.files.value['log.ts'], ...textsOf(work)]).toEqual([MINE, 's', MINE]);
 });
 
 it('only the first pass of a step leaves a version, which has the files that were played', () => {
   const { browser, work } = begun();
-  work.notePassed({ 'log.ts': 'played' }, '2A', 1);
+  work.notePassed({ 'log.ts': 'played' }, { id: '2A' }, 1);
   const later = browser.open();
-  later.notePassed({ 'log.ts': 'again' }, '2A', 1);
+  later.notePassed({ 'log.ts': 'again' }, { id: '2A' }, 1);
   expect(textsOf(later)).toEqual([MINE, 'played']);
 });
 

@@ -6,8 +6,8 @@
  * `step` of the handout has passed. All others are of the kind `replacement`: the files from before a reset, for
  * example. Every list of versions has the newest one first.
  */
-import { changedPaths } from './merge.ts';
-import type { EarlierWork } from './work-store.ts';
+import { changedPaths, commonEnds } from './changes.ts';
+import type { EarlierWork } from './stored-format.ts';
 
 /** The first words of the reasons for which the page keeps a version by itself. */
 export const AUTOMATIC = {
@@ -26,49 +26,43 @@ function kindOf({ reason }: EarlierWork): keyof typeof VERSIONS_MAX {
   return kinds.find((kind) => reason.startsWith(AUTOMATIC[kind])) ?? 'replacement';
 }
 
-/** Keeps the newest versions of each kind, up to its limit. Drops one if a newer one of its kind has the same files. */
+/** Keeps the newest versions of each kind, up to its limit. Drops one if a newer one of its kind has the same content. */
 export function newestOf(versions: readonly EarlierWork[]): readonly EarlierWork[] {
   const kept: EarlierWork[] = [];
   for (const version of versions) {
     const kind = kindOf(version);
     const alike = kept.filter((one) => kindOf(one) === kind);
-    const isNew = alike.every(({ files }) => changedPaths(files, version.files).length > 0);
+    const isNew = alike.every(
+      ({ files, parts }) =>
+        `${parts}` !== `${version.parts}` || changedPaths(files, version.files).length > 0,
+    );
     if (isNew && alike.length < VERSIONS_MAX[kind]) kept.push(version);
   }
   return kept;
 }
 
 /**
- * Returns the lists to try when the browser's storage is full: first all versions, and then one fewer each time. Visits
- * are dropped first, and then the others, each beginning with the oldest.
+ * Returns the order in which a full storage drops versions: the visits first, and then the others, each beginning with
+ * the oldest.
  *
- * @param unstored - The versions that are new. A `replacement` among them is in every list, because the page has just
- *   told the student that it is kept.
+ * @param added - The versions that are new. A `replacement` among them is never dropped, because the page has just told
+ *   the student that it is kept.
  */
-export function shrinkingLists(
+export function dropOrder(
   versions: readonly EarlierWork[],
-  unstored: readonly EarlierWork[],
-): readonly (readonly EarlierWork[])[] {
+  added: readonly EarlierWork[],
+): readonly EarlierWork[] {
   const mustStay = (version: EarlierWork): boolean =>
-    kindOf(version) === 'replacement' && unstored.includes(version);
+    kindOf(version) === 'replacement' && added.includes(version);
   const oldestFirst = versions.filter((version) => !mustStay(version)).reverse();
   const visits = oldestFirst.filter((version) => kindOf(version) === 'visit');
   const others = oldestFirst.filter((version) => kindOf(version) !== 'visit');
-  const dropOrder = [...visits, ...others];
-  const shorter = dropOrder.map((_, at) => {
-    const dropped = dropOrder.slice(0, at + 1);
-    return versions.filter((version) => !dropped.includes(version));
-  });
-  return [versions, ...shorter];
+  return [...visits, ...others];
 }
 
 /** True if much of a text is gone, also if another text has taken its place. */
 export function isLargeDeletion(before: string, after: string): boolean {
-  const shorter = Math.min(before.length, after.length);
-  // The lengths of the common prefix and the common suffix. The edit lies between them.
-  let [prefix, suffix] = [0, 0];
-  while (prefix < shorter && before[prefix] === after[prefix]) prefix++;
-  while (prefix + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++;
+  const { prefix, suffix } = commonEnds(before, after);
   const isLarge = (deleted: number): boolean => {
     const isMostOfFile = deleted > before.length / 2;
     return deleted >= (isMostOfFile ? DELETION_MIN.mostOfFile : DELETION_MIN.any);

@@ -1,253 +1,91 @@
-/**
- * Reads the files that a student loads into the page: one zip file, or single source files. They can contain a Raft
- * (`raft.ts` and the files beside it), a service (`kv.ts`), and the TLA+ module of lab 2S. "The work" means the files
- * that the page has already.
- */
-import { gzipSync, unzipSync } from 'fflate';
-import { zipChecksums } from '../../base/zip-directory.ts';
-import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
-import { isIgnored } from '../../sandbox/compile/import-rules.ts';
+/** Reads the single source files that a student loads into the page, and checks any file that is loaded. */
 import { decodeSource, originalName } from '../../sandbox/files/saved-files.ts';
 import { FILE_MAX, tooLarge } from '../../sandbox/files/source-limits.ts';
 import type { SourceFiles } from '../lab-site.ts';
-import { isOfService, isSource, listOf, moduleIn, nameProblem } from './file-names.ts';
+import { filesWhere, isSource, isTla, moduleIn, nameProblem } from './file-names.ts';
 import { WorkError } from './work-error.ts';
-
-/** The limits of a zip file. It may contain `node_modules`. The code must fit into the browser's storage. */
-const ZIP_MAX = { megabytes: 300, codeBytes: 1_000_000, rafts: 10 } as const;
-
-/** Matches the files that are for tools, such as `log.test.ts`, `vitest.config.ts`, `globals.d.ts` and any JSON. */
-const TOOL_FILE = /\.(test|test-helper|spec|config|d)\.\w+$|\.json$/;
-
-export interface PickedRaft {
-  readonly files: SourceFiles;
-  /** The files beside the Raft that the page has no use for, such as tests. */
-  readonly leftOut: readonly string[];
-}
-
-/** A file in a zip. Its path has `/` between folders, even if Windows wrote `\`. */
-interface ZipEntry {
-  /** The name as the zip has it. */
-  readonly name: string;
-  readonly path: string;
-  readonly size: number;
-  readonly checksum: number | undefined;
-}
 
 /**
  * Reads single files, and returns them by their paths in the work. A browser does not tell the folder of a picked file.
- * So if the work has exactly one file of that name, the picked file gets its path. Otherwise it goes to the top.
+ * So it gets the path of a file in the work that has its name. Otherwise it goes to the top.
  *
- * @param shown - The files of the open lab. They win if the Raft and the service each have a file of that name.
+ * @param shown - The files of the open lab. Of several files with the name, they win unless another one is more alike.
  * @throws WorkError
  */
 export async function looseFiles(
   picked: readonly File[],
   work: SourceFiles,
-  shown: SourceFiles,
+  { shown, contract }: { readonly shown: SourceFiles; readonly contract: SourceFiles },
 ): Promise<SourceFiles> {
   const files = new Map<string, string>();
   for (const file of picked) {
     const name = moduleIn(file.name) ?? originalName(file.name);
-    const namesakes = Object.keys(work).filter((one) => one.split('/').at(-1) === name);
-    const fitting = namesakes.length > 1 ? namesakes.filter((one) => one in shown) : namesakes;
-    const [onlyFit] = fitting.length === 1 ? fitting : [];
-    const path = onlyFit ?? name;
-    if (!isSource(path) && moduleIn(path) === undefined)
+    const isKnownTla = moduleIn(name) !== undefined || (isTla(name) && name in shown);
+    if (!isSource(name) && !isKnownTla)
       refuse(
         `${file.name} is not a .ts file. Pick one zip file, or only .ts files and Specify.tla.`,
       );
+    checkNameAndSize(name, file.size);
+    const text = decodeFile(name, await bytesOf(file));
+    refuseContract(name, text, contract);
+    const namesakes = Object.keys(filesNamed(name, work));
+    const fitting = namesakes.length > 1 ? namesakes.filter((one) => one in shown) : namesakes;
+    const [onlyFit] = fitting.length === 1 ? fitting : [];
+    const path = mostAlike(text, filesNamed(name, work)) ?? onlyFit ?? name;
     if (files.has(path)) refuse(`two files are versions of ${path}. Pick one of them.`);
-    checkNameAndSize(path, file.size);
-    files.set(path, decodeFile(path, await bytesOf(file)));
+    files.set(path, text);
   }
   return Object.fromEntries(files);
 }
 
-/**
- * Reads the student's code in a zip file: the folder with `raft.ts` (or else with `kv.ts`), and the TLA+ module. One of
- * the two is enough. It refuses a zip with several different Rafts, but ignores an untouched skeleton beside a Raft.
- *
- * @throws WorkError
- */
-export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<PickedRaft> {
-  if (zip.size > ZIP_MAX.megabytes * 1e6) {
-    refuse(
-      `${zip.name} has more than ${ZIP_MAX.megabytes} MB. Zip only the folder with ${RAFT_FILE}.`,
-    );
-  }
-  const archive = new ZipArchive(zip.name, await bytesOf(zip));
-  // Finds the main file of each Raft, or else of each service. `contract/raft.ts` belongs to the kit.
-  const entriesNamed = (name: string): readonly ZipEntry[] =>
-    archive.entries.filter(({ path }) => {
-      const [file, folder] = path.toLowerCase().split('/').reverse();
-      return file === name && folder !== 'contract';
-    });
-  const hasRaft = entriesNamed(RAFT_FILE).length > 0;
-  const mains = entriesNamed(hasRaft ? RAFT_FILE : SERVICE_FILE);
-  const refuseSeveral = (some: readonly ZipEntry[]): never =>
-    refuse(
-      `${zip.name} has several ${hasRaft ? 'Rafts' : 'services'}: ${listOf(some.map(({ path }) => path))}. Zip only one folder.`,
-    );
-  if (mains.length > ZIP_MAX.rafts) refuseSeveral(mains);
-
-  // Reads them all, and chooses the one that the student has edited.
-  const rafts = mains.map((main) => ({ main, ...readRaft(main, archive, mains) }));
-  // The page gets the skeleton of lab 3 only when that lab is opened. Until then, it cannot tell whether the files of a
-  // service beside a Raft were edited.
-  const isComparable = (path: string): boolean =>
-    !isOfService(path) || SERVICE_FILE in skeleton || !hasRaft;
-  const edited = rafts.filter(({ files }) =>
-    Object.entries(files).some(([path, text]) => isComparable(path) && text !== skeleton[path]),
-  );
-  // Identical copies of one Raft are no problem.
-  const contents = new Set(edited.map(({ files }) => JSON.stringify(Object.entries(files).sort())));
-  if (contents.size > 1) refuseSeveral(edited.map(({ main }) => main));
-  const raft = edited[0] ?? rafts[0];
-
-  const module = readModule(archive, raft?.main);
-  if (raft === undefined && Object.keys(module).length === 0) {
-    const found = archive.entries.map(({ path }) => path);
-    const instead = found.length === 0 ? '' : ` Found instead: ${listOf(found)}.`;
-    refuse(`there is no ${RAFT_FILE} in ${zip.name}.${instead}`);
-  }
-  const leftOut = raft?.leftOut.filter((path) => moduleIn(path) === undefined) ?? [];
-  return { files: { ...raft?.files, ...module }, leftOut };
+/** Refuses a file of the contract, also of another release. Some have the same names as the student's files. */
+export function refuseContract(name: string, text: string, contract: SourceFiles): void {
+  const path = mostAlike(text, filesNamed(name, contract));
+  if (path === undefined) return;
+  refuse(`${name} is the kit's ${path}, which the page has already. Pick only your own files.`);
 }
 
-/** Reads the module beside the Raft, or else the only one in the zip. */
-function readModule(archive: ZipArchive, main: ZipEntry | undefined): SourceFiles {
-  const all = archive.entries.filter(({ path }) => moduleIn(path) !== undefined);
-  const beside = all.filter((entry) => main !== undefined && folderOf(entry) === folderOf(main));
-  const found = beside.length > 0 ? beside : all;
-  if (found.length > 1) {
-    const paths = listOf(found.map(({ path }) => path));
-    refuse(`${archive.name} has several TLA+ modules: ${paths}. Zip only one of them.`);
-  }
-  return archive.read(found.map((entry) => ({ ...entry, path: moduleIn(entry.path) ?? '' })));
+function filesNamed(name: string, files: SourceFiles): SourceFiles {
+  return filesWhere(files, (path) => path.split('/').at(-1) === name);
 }
 
-function folderOf({ path }: ZipEntry): string {
-  return path.replace(/[^/]*$/, '');
+/** The path of the file that has the most lines of a text, if that is more than half of those with a word. */
+function mostAlike(text: string, files: SourceFiles): string | undefined {
+  const linesOf = (one: string): readonly string[] =>
+    one
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => /\w/.test(line));
+  const lines = linesOf(text);
+  const counts = Object.values(files).map((other) => {
+    const known = new Set(linesOf(other));
+    return lines.filter((line) => known.has(line)).length;
+  });
+  const most = Math.max(0, ...counts);
+  const isClear = most > lines.length / 2 && counts.indexOf(most) === counts.lastIndexOf(most);
+  return isClear ? Object.keys(files)[counts.indexOf(most)] : undefined;
 }
 
-/**
- * Reads the source files in the folder of a main file, and the JSON files that they import. It skips tests, the
- * contract, and any subfolder that has another of the `mains`.
- */
-function readRaft(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[]): PickedRaft {
-  const folder = folderOf(main);
-  const skippedFolders = [
-    ...mains.map(folderOf).filter((one) => one.length > folder.length),
-    `${folder}contract/`,
-  ];
-  // The paths become relative to the folder. The main file may be spelled `Raft.ts`, and becomes `raft.ts`.
-  const beside = archive.entries
-    .filter(
-      ({ path }) => path.startsWith(folder) && !skippedFolders.some((one) => path.startsWith(one)),
-    )
-    .map((entry) => ({
-      ...entry,
-      path: (entry === main ? entry.path.toLowerCase() : entry.path).slice(folder.length),
-    }));
-  const code = archive.read(beside.filter(({ path }) => isSource(path) && !TOOL_FILE.test(path)));
-  // A JSON file counts as imported if any source file has its name after a slash, as in `./limits.json`.
-  const isImported = ({ path }: ZipEntry): boolean =>
-    Object.values(code).some((text) => text.includes(`/${path.split('/').at(-1)}`));
-  const data = beside.filter((entry) => entry.path.endsWith('.json') && isImported(entry));
-  const files = { ...code, ...archive.read(data) };
-  return {
-    files,
-    leftOut: beside.map(({ path }) => path).filter((path) => !Object.hasOwn(files, path)),
-  };
-}
-
-class ZipArchive {
-  /** The files, without those that systems and tools add. */
-  readonly entries: ZipEntry[] = [];
-  readonly name: string;
-  readonly #bytes: Uint8Array;
-
-  constructor(name: string, bytes: Uint8Array) {
-    this.name = name;
-    this.#bytes = bytes;
-    const read = (start: number, length: number) => bytes.subarray(start, start + length);
-    const checksums = zipChecksums(read, bytes.length);
-    let count = 0;
-    // The filter sees every entry, and wants none. So this lists the files without unpacking them.
-    this.#unzip((entry, size) => {
-      // `.\raft\log.ts` becomes `raft/log.ts`. The entry of a folder ends in a slash, and so has an empty part.
-      const path = entry.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
-      const isStudentsFile = path.split('/').every((part) => part !== '' && !isIgnored(part));
-      if (isStudentsFile)
-        this.entries.push({ name: entry, path, size, checksum: checksums[count] });
-      count += 1;
-      return false;
-    });
-    if (count < checksums.length) {
-      refuse(`${name} has more than 65,535 files. Zip your folder without node_modules.`);
-    }
-  }
-
-  /** Unpacks these files only. */
-  read(entries: readonly ZipEntry[]): SourceFiles {
-    for (const { path, size } of entries) checkNameAndSize(path, size);
-    if (entries.reduce((sum, { size }) => sum + size, 0) > ZIP_MAX.codeBytes) {
-      refuse(
-        `${this.name} has more than ${ZIP_MAX.codeBytes / 1e6} MB of code. Zip only your Raft.`,
-      );
-    }
-    const names = new Set(entries.map(({ name }) => name));
-    const unpacked = this.#unzip((name) => names.has(name));
-    return Object.fromEntries(
-      entries.map(({ name, path, checksum }) => {
-        const bytes = unpacked[name] ?? new Uint8Array();
-        if (checksum !== undefined && checksum !== crc32(bytes)) {
-          refuse(`${path} in ${this.name} is damaged. Zip your folder again.`);
-        }
-        return [path, decodeFile(path, bytes)];
-      }),
-    );
-  }
-
-  #unzip(isWanted: (name: string, size: number) => boolean): Readonly<Record<string, Uint8Array>> {
-    try {
-      return unzipSync(this.#bytes, {
-        filter: ({ name, originalSize }) => isWanted(name, originalSize),
-      });
-    } catch {
-      return refuse(
-        `${this.name} is damaged, has a password, or is not a zip file. Zip your folder again.`,
-      );
-    }
-  }
-}
-
-/** fflate compares no checksum, and offers one only in the last 8 bytes of a gzip file (RFC 1952). */
-function crc32(bytes: Uint8Array): number {
-  return new DataView(gzipSync(bytes, { level: 0 }).slice(-8).buffer).getUint32(0, true);
-}
-
-function checkNameAndSize(path: string, size: number): void {
-  // The rules for names are for source files, and would refuse the TLA+ module.
-  const problem = moduleIn(path) === undefined ? nameProblem(path) : null;
+export function checkNameAndSize(path: string, size: number): void {
+  // The rules for names are for source files, and would refuse those of TLA+.
+  const problem = isTla(path) ? null : nameProblem(path);
   if (problem !== null) refuse(`${path}: ${problem}`);
   if (size > FILE_MAX) refuse(`${path}: ${tooLarge(size)}`);
 }
 
-async function bytesOf(file: File): Promise<Uint8Array> {
+export async function bytesOf(file: File): Promise<Uint8Array> {
   const content = await file
     .arrayBuffer()
     .catch(() => refuse(`${file.name} cannot be read. Pick it again.`));
   return new Uint8Array(content);
 }
 
-function decodeFile(path: string, bytes: Uint8Array): string {
+export function decodeFile(path: string, bytes: Uint8Array): string {
   const text = decodeSource(bytes);
   if (text === null) refuse(`${path} is not text. Save the file as UTF-8.`);
   return text.replace(/\r\n?/g, '\n');
 }
 
-function refuse(reason: string): never {
+export function refuse(reason: string): never {
   throw new WorkError(`Nothing was loaded: ${reason}`);
 }

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { filesOfRelease } from '../../testing/releases/releases.test-helper.ts';
-import { WorkStore } from './work-store.ts';
+import type { SourceFiles } from '../lab-site.ts';
+import { FakeBrowser, IN_2A, IN_2S, SKELETON } from './storage.test-helper.ts';
 
 it.each([
   ['0.4.0', null],
@@ -13,27 +14,54 @@ it.each([
   ['0.14.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
 ])('the work that release %s stored in a browser opens whole', (version, downloaded) => {
   const file = filesOfRelease(version)('lab-page.json');
-  const items = new Map<string, string>(Object.entries(JSON.parse(readFileSync(file, 'utf8'))));
-  const storage = {
-    getItem: (key: string) => items.get(key) ?? null,
-    setItem: (key: string) => expect.fail(`${key} counts as damaged`),
-  };
-  const store = new WorkStore({
-    localStorage: storage,
-    location: { pathname: '/course/lab.html' },
-  });
+  const browser = new FakeBrowser(Object.entries(JSON.parse(readFileSync(file, 'utf8'))));
   const skeleton = { 'raft.ts': '// raft\n', 'log.ts': '// log\n' };
-  expect(store.work()).toEqual({
-    skeleton,
-    files: { ...skeleton, 'raft.ts': '// mine\n', 'votes.ts': '' },
+  const files = { ...skeleton, 'raft.ts': '// mine\n', 'votes.ts': '' };
+  // The first visit upgrades the storage.
+  for (const work of [browser.open(skeleton), browser.open(skeleton)]) {
+    expect([work.files.value, work.notice.value, work.lab]).toEqual([files, null, '2B']);
+    expect(work.earlier.value.map(({ reason, files }) => [reason, files])).toEqual([
+      ['At the start of a visit', files],
+      ['Before starting again', { ...skeleton, 'log.ts': '// first try\n' }],
+    ]);
+    expect(work.downloaded.value).toEqual(downloaded);
+  }
+});
+
+describe('work in version 1 of the format', () => {
+  const files = { 'raft.ts': 'new', 'log.ts': 'log\n', 'Specify.tla': 'new', 'Toy.tla': 'new' };
+  const old = { ...SKELETON, 'raft.ts': 'old', 'Specify.tla': 'old' };
+  const reasons = ['After passing step 1 of lab 2A', 'Before resetting Specify.tla'];
+  function stored(skeleton: SourceFiles = SKELETON): FakeBrowser {
+    const versions = reasons.map((reason) => ({ time: 5, reason, files: old }));
+    const keys = {
+      work: { files, skeleton },
+      earlier: { versions },
+      downloaded: { time: 5, files },
+    };
+    return new FakeBrowser(
+      Object.entries(keys).map(([key, data]) => [
+        `raft-lab:/course/:${key}`,
+        JSON.stringify({ version: 1, ...data }),
+      ]),
+    );
+  }
+
+  it('keeps a removed file removed, and knows that its download lacked the toy', () => {
+    const work = stored().open();
+    expect([work.files.value, work.needsDownload.value]).toEqual([files, true]);
   });
-  expect(store.earlier()).toEqual([
-    {
-      time: expect.any(Number),
-      reason: 'Before starting again',
-      files: { ...skeleton, 'log.ts': '// first try\n' },
-    },
-  ]);
-  expect(store.lab()).toBe('2B');
-  expect(store.downloaded()).toEqual(downloaded);
+
+  it('has versions that restore only their own part', () => {
+    const work = stored().open();
+    const [, ofStep = expect.fail(), ofModule = expect.fail()] = work.earlier.value;
+    expect(work.restore(ofStep, IN_2S.lab)).toEqual(['raft.ts', 'term.ts']);
+    expect(work.restore(ofModule, IN_2A.lab)).toEqual(['Specify.tla']);
+  });
+
+  it('opens in a full storage', () => {
+    const browser = stored({});
+    browser.quota = [...browser.items.values()].join('').length;
+    expect(browser.open({}).files.value).toEqual(files);
+  });
 });

@@ -1,37 +1,38 @@
-/**
- * Reads and writes the student's files ("the work") in the browser's `localStorage`.
- *
- * Three keys hold JSON with a version number: `work` has the current files, `earlier` their earlier versions, and
- * `downloaded` the files at the last download. The keys `lab` and `passed` hold plain text.
- */
+/** Reads and writes the student's files ("the work") in the browser's storage. `stored-format.ts` describes the keys. */
 import { isRecord } from '../../base/objects.ts';
 import type { SourceFiles } from '../lab-site.ts';
-
-/** The version of the stored format. A page never overwrites a later one. */
-const VERSION = 1;
+import { type FileChanges, withChanges } from './changes.ts';
+import { dropOrder, newestOf } from './history.ts';
+import { SiteStorage, type StorageWindow } from './site-storage.ts';
+import {
+  type DownloadedWork,
+  EARLIER_KEY,
+  type EarlierWork,
+  FILE_KEY,
+  fieldsIn,
+  fileItems,
+  isFiles,
+  isTime,
+  isVersion,
+  parseStored,
+  skeletonItem,
+  VERSION,
+  versionItem,
+  versionKey,
+} from './stored-format.ts';
+import { upgradeWork } from './upgrade-work.ts';
 
 export interface StoredWork {
-  readonly files: SourceFiles;
-  /** The skeleton that the work is based on. It tells which files the student has not touched. */
-  readonly skeleton: SourceFiles;
+  /** The skeleton of the last visit; `null` at the first one. */
+  readonly skeleton: SourceFiles | null;
+  /** The student's changes to the skeleton. */
+  readonly changes: FileChanges;
 }
 
-/** An earlier version of the work. */
-export interface EarlierWork {
-  /** In milliseconds since 1970. */
-  readonly time: number;
-  /** Why the version was kept, such as `Before loading raft.zip`. */
-  readonly reason: string;
-  readonly files: SourceFiles;
-}
-
-/** The work at its last download. */
-export type DownloadedWork = Omit<EarlierWork, 'reason'>;
-
-/** The window of the page. Tests have their own. */
-export interface StorageWindow {
-  readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
-  readonly location: Pick<Location, 'pathname'>;
+/** The changes and the versions that a tab has not stored yet. */
+export interface UnsavedWork {
+  readonly changes: FileChanges;
+  readonly versions: readonly EarlierWork[];
 }
 
 /** Thrown for data that a newer page has stored. */
@@ -39,148 +40,125 @@ export class NewerFormat extends Error {}
 
 /** The methods throw the browser's error if the storage is denied or full. */
 export class WorkStore {
-  /** True if data could not be read, and was moved to a key that ends in `:damaged`. */
+  /** True if data could not be read, and was moved to a key that begins with `damaged:`. */
   wasDamaged = false;
-  /** A function, because merely reading `localStorage` throws if the browser denies it. */
-  readonly #storage: () => StorageWindow['localStorage'];
-  readonly #prefix: string;
+  readonly #storage: SiteStorage;
+  /** Caches the versions by their keys, because they are large and never change. */
+  #versions = new Map<string, EarlierWork>();
 
   constructor(page: StorageWindow) {
-    this.#storage = () => page.localStorage;
-    // Several sites can share an origin, and with it the storage. So each key has the page's folder in it.
-    this.#prefix = `raft-lab:${page.location.pathname.replace(/[^/]*$/, '')}`;
+    this.#storage = new SiteStorage(page);
   }
 
-  work(): StoredWork | null {
-    return this.#read('work', ({ files, skeleton }) =>
-      isFiles(files) && isFiles(skeleton) ? { files, skeleton } : null,
-    );
+  /** Call it before {@link earlier} and {@link save}, because it checks and upgrades the format. */
+  work(): StoredWork {
+    const { version } = fieldsIn(this.#storage.get('work'));
+    if (Number(version) > VERSION) throw new NewerFormat();
+    if (version !== VERSION) upgradeWork(this.#storage);
+    const isCurrent = (value: unknown): value is { readonly skeleton: SourceFiles } =>
+      isRecord(value) && value['version'] === VERSION && isFiles(value['skeleton']);
+    const isChange = (value: unknown): value is string | null =>
+      value === null || typeof value === 'string';
+    const changes = this.#storage.keys(FILE_KEY).flatMap((key) => {
+      const text = this.#read(key, isChange);
+      return text === undefined ? [] : [[key.slice(FILE_KEY.length), text]];
+    });
+    const skeleton = this.#read('work', isCurrent)?.skeleton ?? null;
+    return { skeleton, changes: Object.fromEntries(changes) };
   }
 
-  /** The files, or the stored text if they cannot be read. Unlike {@link work}, it changes nothing. */
+  /** The files for a page that cannot start. If they cannot be read, it returns their keys as they are stored. */
   peekWork(): SourceFiles | string {
-    const text = this.#storage().getItem(`${this.#prefix}:work`) ?? '';
-    const { files } = recordIn(text);
-    return isFiles(files) ? files : text;
+    const keys = [...this.#storage.keys('work'), ...this.#storage.keys(FILE_KEY)];
+    if (keys.length === 0) return '';
+    const stored = JSON.stringify(
+      Object.fromEntries(keys.map((key) => [key, this.#storage.get(key)])),
+    );
+    try {
+      const { skeleton, changes } = this.work();
+      return skeleton === null ? stored : withChanges(skeleton, changes);
+    } catch {
+      return stored;
+    }
   }
 
+  /** The newest version comes first. */
   earlier(): readonly EarlierWork[] {
-    const list = this.#read('earlier', ({ versions }) =>
-      Array.isArray(versions) && versions.every(isVersion) ? versions : null,
-    );
-    return list ?? [];
+    const entries = this.#storage.keys(EARLIER_KEY).flatMap((key): [string, EarlierWork][] => {
+      const version = this.#versions.get(key) ?? this.#read(key, isVersion);
+      return version === undefined ? [] : [[key, version]];
+    });
+    this.#versions = new Map(entries);
+    return [...this.#versions.values()].sort((one, other) => other.id - one.id);
   }
 
   /** The last download. It only serves to remind the student, so a damaged record counts as none. */
   downloaded(): DownloadedWork | null {
-    const { time, files } = recordIn(this.#storage().getItem(`${this.#prefix}:downloaded`) ?? '');
+    const { time, files } = fieldsIn(this.#storage.get('downloaded'));
     return isTime(time) && isFiles(files) ? { time, files } : null;
   }
 
   saveDownloaded(downloaded: DownloadedWork): void {
-    this.#write('downloaded', downloaded);
+    this.#storage.set('downloaded', JSON.stringify(downloaded));
   }
 
   /** The id of the lab that was open last. */
   lab(): string | null {
-    return this.#storage().getItem(`${this.#prefix}:lab`);
+    return this.#storage.get('lab');
   }
 
   saveLab(id: string): void {
-    this.#storage().setItem(`${this.#prefix}:lab`, id);
+    this.#storage.set('lab', id);
   }
 
   /** Notes that a step has passed. Returns whether that is new. */
   notePassed(step: string): boolean {
-    const key = `${this.#prefix}:passed`;
-    const steps = this.#storage().getItem(key)?.split(',') ?? [];
+    const steps = this.#storage.get('passed')?.split(',') ?? [];
     if (steps.includes(step)) return false;
-    this.#storage().setItem(key, [...steps, step].join());
+    this.#storage.set('passed', [...steps, step].join());
     return true;
   }
 
-  /** Returns false if the work does not fit beside the stored versions. */
-  trySaveWork(work: StoredWork): boolean {
-    return this.#tryWrite('work', work);
+  saveSkeleton(skeleton: SourceFiles): void {
+    this.#storage.setAll([skeletonItem(skeleton)], dropOrder(this.earlier(), []).map(versionKey));
   }
 
-  /**
-   * Stores the work, and as many earlier versions as fit beside it. If the work does not fit at all, it throws, and
-   * stores the versions again that it had dropped to make room.
-   *
-   * @param lists - Shorter and shorter lists of versions. If not even the last one fits, the stored work stays.
-   */
-  save(work: StoredWork, lists: readonly (readonly EarlierWork[])[]): void {
-    if (this.#tryWrite('earlier', { versions: lists[0] }) && this.trySaveWork(work)) return;
-    // The storage is full. The shortest list makes room for the work.
-    this.#write('earlier', { versions: lists.at(-1) });
-    try {
-      if (this.trySaveWork(work)) return;
-      // The record of the last download is a copy of all files, so it goes next.
-      this.#write('downloaded', {});
-      this.#write('work', work);
-    } finally {
-      // Stores the longest list that fits into the remaining room.
-      for (const versions of lists) {
-        if (this.#tryWrite('earlier', { versions })) break;
+  /** Stores changes and new versions. A full storage drops versions. If the changes still do not fit, nothing changes. */
+  save({ changes, versions: added }: UnsavedWork, skeleton: SourceFiles): void {
+    const stored = this.earlier();
+    const kept = added.length === 0 ? stored : newestOf([...added, ...stored]);
+    const droppable = dropOrder(kept, added);
+    const surplus = stored.filter((version) => !kept.includes(version));
+    const promised = kept.filter((version) => !droppable.includes(version));
+    const items = [
+      ...surplus.map((version) => [versionKey(version), null] as const),
+      ...promised.map(versionItem),
+      ...fileItems(changes, skeleton),
+    ];
+    // The record of the last download is a copy of all files, so it goes after the versions.
+    this.#storage.setAll(items, [...droppable.map(versionKey), 'downloaded']);
+
+    for (const [place, version] of droppable.entries()) {
+      if (!added.includes(version)) continue;
+      try {
+        this.#storage.setAll([versionItem(version)], droppable.slice(0, place).map(versionKey));
+      } catch {
+        // The other versions matter more than this one.
       }
     }
   }
 
-  #tryWrite(name: string, data: object): boolean {
-    try {
-      this.#write(name, data);
-      return true;
-    } catch {
-      return false;
-    }
-  }
-
-  #write(name: string, data: object): void {
-    this.#storage().setItem(
-      `${this.#prefix}:${name}`,
-      JSON.stringify({ version: VERSION, ...data }),
-    );
-  }
-
-  /**
-   * Reads a key. Returns `null` if it is empty or damaged, and moves damaged text to another key.
-   *
-   * @param dataIn - Checks the parsed JSON, and returns the data in it, or `null` if it is damaged.
-   */
-  #read<Data>(name: string, dataIn: (stored: Record<string, unknown>) => Data | null): Data | null {
-    const key = `${this.#prefix}:${name}`;
-    const text = this.#storage().getItem(key);
-    if (!text) return null;
-    const stored = recordIn(text);
-    if (Number(stored['version']) > VERSION) throw new NewerFormat();
-    const data = dataIn(stored);
-    if (data !== null) return data;
-    this.#storage().setItem(`${key}:damaged`, text);
-    this.#storage().setItem(key, '');
+  /** Reads a key. Returns `undefined` if it is empty or damaged, and moves damaged text to another key. */
+  #read<Data>(key: string, isValid: (value: unknown) => value is Data): Data | undefined {
+    const text = this.#storage.get(key);
+    if (!text) return undefined;
+    const value = parseStored(text);
+    if (isValid(value)) return value;
+    this.#storage.setAll([
+      [`damaged:${key}`, text],
+      [key, null],
+    ]);
     this.wasDamaged = true;
-    return null;
+    return undefined;
   }
-}
-
-/** Parses JSON into an object. The object is empty if the text is no JSON. */
-function recordIn(text: string): Record<string, unknown> {
-  try {
-    return { ...JSON.parse(text) };
-  } catch {
-    return {};
-  }
-}
-
-function isVersion(value: unknown): value is EarlierWork {
-  if (!isRecord(value)) return false;
-  return isTime(value['time']) && typeof value['reason'] === 'string' && isFiles(value['files']);
-}
-
-function isTime(value: unknown): value is number {
-  return typeof value === 'number' && !Number.isNaN(new Date(value).getTime());
-}
-
-function isFiles(value: unknown): value is SourceFiles {
-  return isRecord(value) && Object.values(value).every((text) => typeof text === 'string');
 }

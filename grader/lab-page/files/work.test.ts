@@ -1,20 +1,11 @@
-import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { miscountedZip, plainZip, withBytes } from '../../testing/zips.test-helper.ts';
 import type { SourceFiles } from '../lab-site.ts';
-import { FakeBrowser, SKELETON } from './storage.test-helper.ts';
+import { FakeBrowser, IN_2A, SKELETON, zipOf } from './storage.test-helper.ts';
 import type { Work } from './work.ts';
 import { WorkError } from './work-error.ts';
 
 const VISIT = expect.objectContaining({ reason: 'At the start of a visit' });
-
-function zipOf(files: Readonly<Record<string, string | Uint8Array>>): File {
-  const entries = Object.entries(files).map(([path, content]) => [
-    path,
-    typeof content === 'string' ? strToU8(content) : content,
-  ]);
-  return new File([zipSync(Object.fromEntries(entries))], 'my.zip');
-}
 
 describe('the storage', () => {
   it('has each change at the next visit of the same site', () => {
@@ -54,7 +45,10 @@ describe('the storage', () => {
     );
     const { files, earlier } = browser.open({ 'raft.ts': 'b' });
     expect(files.value).toEqual({ 'raft.ts': 'a' });
-    expect(earlier.value).toEqual([VISIT, { time: 5, reason: 'r', files: { 'raft.ts': 'c' } }]);
+    expect(earlier.value).toEqual([
+      VISIT,
+      expect.objectContaining({ time: 5, reason: 'r', files: { 'raft.ts': 'c' } }),
+    ]);
   });
 
   it('combines the changes of two tabs, and keeps both versions of one file', () => {
@@ -71,6 +65,27 @@ describe('the storage', () => {
     const { files, earlier } = browser.open();
     expect([files.value['log.ts'], earlier.value[1]?.files['log.ts']]).toEqual(['second', 'first']);
     expect(other.notice.value).toContain('Another tab');
+  });
+
+  it('is written only for the files that the user of a tab changes, however outdated its view is', async () => {
+    const typing = new FakeBrowser();
+    const one = typing.open();
+    one.write('log.ts', 'typed');
+    const outdated = new FakeBrowser(typing.items);
+    one.write('log.ts', 'typed on');
+
+    const before = new Map(outdated.items);
+    const other = outdated.open({ ...SKELETON, 'raft.ts': 'newer' });
+    other.addService({ 'kv.ts': 'kv' });
+    other.notePassed(other.files.value, { id: '2A' }, 1);
+    await other.load([new File(['module'], 'Specify.tla')], IN_2A);
+    other.write('term.ts', 'other');
+    other.download();
+    // The writes of the outdated tab arrive last.
+    for (const [key, text] of outdated.items)
+      if (before.get(key) !== text) typing.items.set(key, text);
+    typing.send('storage');
+    expect(one.files.value).toMatchObject({ 'log.ts': 'typed on', 'term.ts': 'other' });
   });
 
   it('says when it is denied, and the page still works', () => {
@@ -101,7 +116,7 @@ describe('the storage', () => {
   });
 
   it.each([
-    ['{"version":2,"work":"mine"}', 'a newer version of this page'],
+    ['{"version":3,"work":"mine"}', 'a newer version of this page'],
     ['{"version":1,"files":{"raft.ts":"mi', 'damaged'],
   ])('never overwrites %s', (stored, notice) => {
     const browser = new FakeBrowser();
@@ -160,7 +175,7 @@ describe('loading', () => {
     ['an untouched skeleton beside it', { ...below('a/', SKELETON), ...below('b/', MINE) }],
   ])('finds the Raft in a zip with %s', async (_, files) => {
     const work = new FakeBrowser().open();
-    expect(await work.load([zipOf(files)])).toBe('Loaded 2 files from my.zip.');
+    expect(await work.load([zipOf(files)], IN_2A)).toBe('Loaded 2 files from my.zip.');
     expect(work.files.value).toEqual(MINE);
   });
 
@@ -194,9 +209,9 @@ describe('loading', () => {
     const [from, work] = [new FakeBrowser().open(), new FakeBrowser().open()];
     from.write('votes.ts', 'é');
     work.write('log.ts', 'mine');
-    expect(await work.load([await from.download()])).toContain('earlier versions');
+    expect(await work.load([await from.download()], IN_2A)).toContain('earlier versions');
     expect(work.files.value).toEqual(from.files.value);
-    work.restore(work.earlier.value[0] ?? expect.fail());
+    work.restore(work.earlier.value[0] ?? expect.fail(), IN_2A.lab);
     expect(work.files.value).toEqual({ ...SKELETON, 'log.ts': 'mine' });
     expect(work.earlier.value[0]?.files).toEqual(from.files.value);
   });
@@ -204,14 +219,14 @@ describe('loading', () => {
   it('adds the files that pack leaves out, and names those that it leaves out itself', async () => {
     const work = new FakeBrowser().open();
     const zip = zipOf({ 'raft.ts': 'mine', 'log.test.ts': '', 'schedules/a.json': '{}' });
-    expect(await work.load([zip])).toContain('Left out: log.test.ts, schedules/a.json.');
+    expect(await work.load([zip], IN_2A)).toContain('Left out: log.test.ts, schedules/a.json.');
     expect(work.files.value).toEqual({ ...SKELETON, 'raft.ts': 'mine' });
   });
 
   it('replaces only the single files that are picked', async () => {
     const work = new FakeBrowser().open();
     work.write('term.ts', 'mine');
-    await work.load([new File(['a\r\n'], 'log (1).ts'), new File(['b'], 'votes.ts')]);
+    await work.load([new File(['a\r\n'], 'log (1).ts'), new File(['b'], 'votes.ts')], IN_2A);
     expect(work.files.value).toEqual({
       ...SKELETON,
       'term.ts': 'mine',
@@ -237,14 +252,14 @@ describe('loading', () => {
     ])('keeps the Raft, and takes the module from %s', async (_, file) => {
       const work = new FakeBrowser().open();
       work.write('log.ts', 'mine');
-      await work.load([file]);
+      await work.load([file], IN_2A);
       expect(work.files.value).toEqual({ ...SKELETON, 'log.ts': 'mine', ...MODULE });
     });
 
     it('keeps the module if a zip has only a Raft', async () => {
       const work = new FakeBrowser().open();
       work.write('Specify.tla', 'module\n');
-      await work.load([zipOf(MINE)]);
+      await work.load([zipOf(MINE)], IN_2A);
       expect(work.files.value).toEqual({ ...MINE, ...MODULE });
     });
 
@@ -252,19 +267,19 @@ describe('loading', () => {
       const work = new FakeBrowser().open();
       const old = { 'old/Specify.tla': 'old' };
       const zip = zipOf({ ...below('a/', { 'raft.ts': 'mine', ...MODULE }), ...old });
-      expect(await work.load([zip])).toBe('Loaded 2 files from my.zip.');
+      expect(await work.load([zip], IN_2A)).toBe('Loaded 2 files from my.zip.');
       expect(work.files.value).toEqual({ ...SKELETON, 'raft.ts': 'mine', ...MODULE });
-      await expect(work.load([zipOf({ ...below('a/', MODULE), ...old })])).rejects.toThrow(
+      await expect(work.load([zipOf({ ...below('a/', MODULE), ...old })], IN_2A)).rejects.toThrow(
         'several TLA+ modules: a/Specify.tla, old/Specify.tla',
       );
     });
 
-    it('downloads the module, and not the toy', async () => {
+    it('downloads the module and the toy', async () => {
       const [from, work] = [new FakeBrowser().open(), new FakeBrowser().open()];
       from.write('Specify.tla', 'module\n');
       from.write('Toy.tla', 'toy');
-      expect(await work.load([await from.download()])).toBe('Loaded 4 files from raft.zip.');
-      expect(work.files.value).toEqual({ ...SKELETON, ...MODULE });
+      expect(await work.load([await from.download()], IN_2A)).toBe('Loaded 5 files from raft.zip.');
+      expect(work.files.value).toEqual({ ...SKELETON, ...MODULE, 'Toy.tla': 'toy' });
     });
   });
 
@@ -283,12 +298,14 @@ describe('loading', () => {
       [new File([withBytes(plainZip({ 'raft.ts': 'one' }), 'one', 'two')], 'a.zip')],
     ],
     ['more than 65,535 files', [new File([miscountedZip({ 'raft.ts': '', x: '' })], 'a.zip')]],
+    ["raft.ts is the kit's contract/raft.ts", [new File(['the\r\nhandlers\r\nof old'], 'raft.ts')]],
+    ["raft.ts is the kit's contract/raft.ts", [zipOf({ 'raft.ts': 'the\nhandlers\nof Raft\n' })]],
     ['empty.zip is damaged', [new File([], 'empty.zip')]],
     ['a.tar.gz is not a .ts file', [new File([''], 'a.tar.gz')]],
     ['two files are versions of log.ts', [new File([''], 'log.ts'), new File([''], 'log (2).ts')]],
   ])('changes nothing, and says "%s"', async (text, picked) => {
     const work = new FakeBrowser().open();
-    await expect(work.load(picked)).rejects.toThrow(text);
+    await expect(work.load(picked, IN_2A)).rejects.toThrow(text);
     expect(work.files.value).toEqual(SKELETON);
   });
 });
@@ -334,16 +351,16 @@ describe('the service of lab 3', () => {
 
   it('and the Raft each survive a zip file with only the other', async () => {
     const work = begun();
-    await work.load([zipOf({ 'a/raft.ts': 'other' })]);
+    await work.load([zipOf({ 'a/raft.ts': 'other' })], IN_2A);
     expect(work.files.value).toEqual({ ...MINE, ...SKELETON, 'raft.ts': 'other' });
-    await work.load([zipOf({ 'a/kv.ts': 'other' })]);
+    await work.load([zipOf({ 'a/kv.ts': 'other' })], IN_2A);
     const both = { 'raft.ts': 'other', 'kv.ts': 'other' };
     expect(work.files.value).toEqual({ ...SKELETON, ...SERVICE, ...both });
   });
 
   it('comes back from a download, also before the lab is opened', async () => {
     const work = new FakeBrowser().open();
-    await work.load([await begun().download()]);
+    await work.load([await begun().download()], IN_2A);
     work.addService(SERVICE);
     expect([work.files.value, work.notice.value]).toEqual([MINE, null]);
   });
@@ -351,13 +368,13 @@ describe('the service of lab 3', () => {
   it.each(['log.ts', 'service/log.ts'])('takes a single file as %s in its lab', async (path) => {
     const work = begun();
     work.write('service/log.ts', 'mine');
-    await work.load([new File(['other'], 'log.ts')], { [path]: 'mine' });
+    await work.load([new File(['other'], 'log.ts')], { ...IN_2A, shown: { [path]: 'mine' } });
     expect(work.files.value).toEqual({ ...MINE, 'service/log.ts': 'mine', [path]: 'other' });
   });
 
   it('takes a single file into its folder', async () => {
     const work = begun();
-    await work.load([new File(['other'], 'client (1).ts')]);
+    await work.load([new File(['other'], 'client (1).ts')], IN_2A);
     expect(work.files.value).toEqual({ ...MINE, 'service/client.ts': 'other' });
   });
 });

@@ -1,38 +1,38 @@
 /**
- * The student's files, called "the work". Each change is stored in the browser at once. Before a change that could lose
- * code, the files are kept as an earlier version (`history.ts`).
+ * The student's files, called "the work": the site's skeleton, with the student's changes. Each change is stored in the
+ * browser at once. Before a change that could lose code, the files are kept as an earlier version (`history.ts`).
  *
- * Two things besides the student can change the work: another tab, which shares the storage, and a new skeleton on the
- * site. Both are merged in file by file. Every change goes through `#update`, which shows the files, merges, and
- * stores.
+ * Several tabs can share the storage. Each stores only the files that its own user changes, and shows those of the
+ * others as they arrive.
  */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { Feature } from '../../run/lab.ts';
-import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import { type Feature, type Lab, SERVICE_FILE } from '../../run/lab.ts';
 import { counted } from '../../run/report/words.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
-import { zipWork } from './download.ts';
+import { changedPaths, changesBetween, type FileChanges, withChanges } from './changes.ts';
 import {
   featureOfLayer,
   filesWhere,
   isOfService,
   isTla,
   listOf,
-  moduleIn,
   nameProblem,
 } from './file-names.ts';
-import { AUTOMATIC, isLargeDeletion, newestOf, shrinkingLists } from './history.ts';
-import { changedPaths, merged } from './merge.ts';
-import { WorkError } from './work-error.ts';
+import { AUTOMATIC, isLargeDeletion, newestOf } from './history.ts';
+import { ownZip } from './own-zip.ts';
 import {
-  type DownloadedWork,
-  type EarlierWork,
-  NewerFormat,
-  type StorageWindow,
-  type StoredWork,
-  WorkStore,
-} from './work-store.ts';
+  changedParts,
+  isUntouched,
+  partsOfLab,
+  WORK_PARTS,
+  type WorkPart,
+  withParts,
+} from './parts.ts';
+import type { StorageWindow } from './site-storage.ts';
+import type { DownloadedWork, EarlierWork } from './stored-format.ts';
+import { WorkError } from './work-error.ts';
+import { NewerFormat, type UnsavedWork, WorkStore } from './work-store.ts';
 
 const NOTICES = {
   unsaved:
@@ -45,7 +45,18 @@ const NOTICES = {
   conflict: 'Another tab has changed the same file. Its version is among the earlier versions.',
 } as const;
 
+const ALL_SAVED: UnsavedWork = { changes: {}, versions: [] };
+
 export type WorkWindow = StorageWindow & Pick<Window, 'addEventListener'>;
+
+/** The lab that the student has open. */
+export interface OpenLab {
+  readonly lab: Pick<Lab, 'file'>;
+  /** The files with a tab. */
+  readonly shown: SourceFiles;
+  /** The original texts of its TLA+ files. */
+  readonly tlaFiles: SourceFiles;
+}
 
 export class Work {
   readonly #files = signal<SourceFiles>({});
@@ -71,34 +82,29 @@ export class Work {
   readonly #store: WorkStore;
   /** The skeleton of lab 3, once that lab has been opened in this visit. */
   #service: SourceFiles | null = null;
-  /** The files to start from. Those of lab 3 may be known only from an earlier visit. */
+  /** The files to start from. Those of lab 3 may be known only from another visit. */
   #skeleton: SourceFiles;
-  /** The files as this tab last saw them in the storage. */
-  #stored: SourceFiles;
-  /** The earlier versions that are not stored yet. */
-  #unstored: readonly EarlierWork[] = [];
+  /** The changes to the skeleton, as this tab last saw them in the storage. */
+  #stored: FileChanges = {};
+  #unsaved = ALL_SAVED;
   /** While the student keeps deleting in one file: that file, and all files as they were before the first deletion. */
   #deleting: { readonly path: string; readonly files: SourceFiles } | null = null;
   /** The notice that stays for the rest of this visit. A problem with the storage hides it. */
   #lastingNotice: string | null = null;
-  /** False until the stored work has been compared with this site's skeleton. */
+  /** False until the stored skeleton has been compared with this site's. */
   #isUpToDate = false;
 
   constructor(site: Pick<LabSiteData, 'skeleton' | 'contract'>, page: WorkWindow = window) {
     this.#site = site;
     this.#store = new WorkStore(page);
-    this.#stored = site.skeleton;
     this.#skeleton = site.skeleton;
-    // The first update merges the stored work into the skeleton. The second one stores this visit's version.
-    this.#update(site.skeleton);
-    this.#keepUnlessSkeleton(this.#files.peek(), AUTOMATIC.visit);
-    this.#update(this.#files.peek());
+    this.#sync();
+    this.#keepVersion(this.#files.peek(), AUTOMATIC.visit, WORK_PARTS);
+    this.#sync();
     // A page that comes back from the browser's history has missed the events of other tabs.
-    for (const event of ['storage', 'pageshow']) {
-      page.addEventListener(event, () => this.#refresh());
-    }
+    for (const event of ['storage', 'pageshow']) page.addEventListener(event, () => this.#sync());
     page.addEventListener('beforeunload', (event) => {
-      if (changedPaths(this.#stored, this.#files.peek()).length > 0) event.preventDefault();
+      if (Object.keys(this.#unsaved.changes).length > 0) event.preventDefault();
     });
   }
 
@@ -121,23 +127,20 @@ export class Work {
 
   /** Adds the skeleton of lab 3 to the work, or brings it up to date. The page loads it when that lab is opened. */
   addService(skeleton: SourceFiles): void {
-    this.#refresh();
-    const mine = this.#files.peek();
-    const isBegun = SERVICE_FILE in mine && SERVICE_FILE in this.#skeleton;
-    // At the first call of a visit, the next update must compare the work with this skeleton, too.
     if (this.#service === null) this.#isUpToDate = false;
     this.#service = skeleton;
     this.#skeleton = { ...this.#site.skeleton, ...skeleton };
-    // `mine` is spread twice, so that the student's files come first in the order, and also keep their text.
-    this.#update(isBegun ? mine : { ...mine, ...skeleton, ...mine });
+    this.#sync();
+    const mine = this.#files.peek();
+    // A version from before lab 3 was begun has no service.
+    if (!(SERVICE_FILE in mine)) this.#change(filesWhere(skeleton, (path) => !(path in mine)));
   }
 
   /** Adds the stubs that labs 2F to 2H need for a feature, if the work has none of them, as after loading a zip. */
   addLayers(feature: Feature): void {
     const isOfLayers = (path: string): boolean => featureOfLayer(path) === feature;
-    const mine = this.#files.peek();
-    if (Object.keys(mine).some(isOfLayers)) return;
-    this.#update({ ...mine, ...filesWhere(this.#skeleton, isOfLayers) });
+    if (Object.keys(this.#files.peek()).some(isOfLayers)) return;
+    this.#change(filesWhere(this.#skeleton, isOfLayers));
   }
 
   /** Sets the text of a file. Before a large deletion, it keeps a version. */
@@ -150,27 +153,28 @@ export class Work {
     const oldText = files[path] ?? '';
     const isLargeInSum = (after: string): boolean =>
       isLargeDeletion(beforeDeleting[path] ?? '', after);
-    const reason = `${AUTOMATIC.deletion} in ${path}`;
-    if (isLargeDeletion(oldText, text)) {
-      this.#keepUnlessSkeleton(files, reason);
-    } else if (isLargeInSum(text) && !isLargeInSum(oldText)) {
-      this.#keepUnlessSkeleton(beforeDeleting, reason);
-    }
-    this.#update({ ...files, [path]: text });
-    // The update has cleared `#deleting`, so any edit but a deletion ends the series.
+    const keep = (before: SourceFiles): void => {
+      const parts = changedParts(before, { ...before, [path]: text }, this.#skeleton);
+      this.#keepVersion(before, `${AUTOMATIC.deletion} in ${path}`, parts);
+    };
+    if (isLargeDeletion(oldText, text)) keep(files);
+    else if (isLargeInSum(text) && !isLargeInSum(oldText)) keep(beforeDeleting);
+    this.#change({ [path]: text });
+    // The change has cleared `#deleting`, so any edit but a deletion ends the series.
     if (text.length < oldText.length) this.#deleting = { path, files: beforeDeleting };
   }
 
   /** Keeps the files with which a step has passed, if it has never passed before. */
-  notePassed(files: SourceFiles, lab: string, step: number): void {
+  notePassed(files: SourceFiles, lab: Pick<Lab, 'id' | 'file'>, step: number): void {
     try {
-      if (!this.#store.notePassed(`${lab} ${step}`)) return;
+      if (!this.#store.notePassed(`${lab.id} ${step}`)) return;
     } catch {
       // A storage without room for this note has none for a version.
       return;
     }
-    this.#keepUnlessSkeleton(files, `${AUTOMATIC.step} ${step} of lab ${lab}`);
-    this.#update(this.#files.peek());
+    const judged = partsOfLab(lab).filter((part) => part !== 'practice');
+    this.#keepVersion(files, `${AUTOMATIC.step} ${step} of lab ${lab.id}`, judged);
+    this.#sync();
   }
 
   /** @throws WorkError if the name is taken, or cannot be that of a file. */
@@ -185,47 +189,59 @@ export class Work {
 
   /** Removes a file. For a TLA+ file this is a reset, because the page then shows the lab's original text. */
   remove(path: string): void {
-    const { [path]: _, ...others } = this.#files.peek();
-    this.#replace(others, `Before ${isTla(path) ? 'resetting' : 'removing'} ${path}`);
+    const reason = `Before ${isTla(path) ? 'resetting' : 'removing'} ${path}`;
+    this.#replace((files) => withChanges(files, { [path]: null }), reason);
   }
 
   reset(): void {
-    this.#replace(this.#skeleton, 'Before starting again');
-  }
-
-  restore({ files }: EarlierWork): void {
-    this.#replace(files, 'Before restoring an earlier version');
+    this.#replace(() => this.#skeleton, 'Before starting again');
   }
 
   /**
-   * Loads the files that the student has picked, and returns a message about the result. Single files replace those of
-   * the same name. A zip file replaces each part of the work that it contains: the Raft, the service or the TLA+
-   * module.
-   *
-   * @param shown - The files of the open lab.
-   * @throws WorkError
+   * The work as {@link restore} would leave it. A version restores the part for which it was kept. If it was kept for
+   * several, it restores those of the open lab, and those in which the student has nothing to lose.
    */
-  async load(picked: readonly File[], shown: SourceFiles = {}): Promise<string> {
-    const [first] = picked;
-    if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
-    const { looseFiles, raftInZip } = await importPickedFiles();
-    const isZip = picked.length === 1 && /\.zip$/i.test(first.name);
-    const { files, leftOut } = isZip
-      ? await raftInZip(first, this.#skeleton)
-      : { files: await looseFiles(picked, this.#files.peek(), shown), leftOut: [] };
-    const others = isZip ? this.#filesToKeep(files) : this.#files.peek();
-    const name = picked.length === 1 ? first.name : counted(picked.length, 'file');
-    const isKept = this.#replace({ ...others, ...files }, `Before loading ${name}`);
-    return [
-      isZip
-        ? `Loaded ${counted(Object.keys(files).length, 'file')} from ${name}.`
-        : `Loaded ${name}.`,
-      ...(leftOut.length === 0 ? [] : [`Left out: ${listOf(leftOut)}.`]),
-      ...(isKept ? ['Your work so far is among the earlier versions.'] : []),
-    ].join(' ');
+  afterRestoring(version: EarlierWork, lab: OpenLab['lab']): SourceFiles {
+    const files = this.#files.value;
+    const isChosen = (part: WorkPart): boolean =>
+      partsOfLab(lab).includes(part) || isUntouched(files, part, this.#skeleton);
+    const parts = version.parts.length === 1 ? version.parts : version.parts.filter(isChosen);
+    const restored = withParts(files, { files: version.files, parts }, this.#skeleton);
+    // A version from before lab 3 was begun has no service, and gets its stubs.
+    if (SERVICE_FILE in restored) return restored;
+    return { ...filesWhere(this.#skeleton, isOfService), ...restored };
   }
 
-  /** The zip file to hand in. It has the contract, so that an editor finds the types, and no examples of a handout. */
+  /** Returns the paths of the files that have changed. */
+  restore(version: EarlierWork, lab: OpenLab['lab']): readonly string[] {
+    const reason = 'Before restoring an earlier version';
+    return this.#replace(() => this.afterRestoring(version, lab), reason).paths;
+  }
+
+  /**
+   * Loads the files that the student has picked (`load-files.ts`), and returns a message about the result.
+   *
+   * @throws WorkError
+   */
+  async load(picked: readonly File[], { lab, shown, tlaFiles }: OpenLab): Promise<string> {
+    const [first] = picked;
+    if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
+    const { readPicked } = await importLoadFiles();
+    const apply = await readPicked(picked, this.#files.peek(), {
+      parts: partsOfLab(lab),
+      shown,
+      skeleton: { ...this.#skeleton, ...tlaFiles },
+      contract: this.#site.contract,
+    });
+    this.#sync();
+    const { files, sentences } = apply(this.#files.peek());
+    const name = picked.length === 1 ? first.name : counted(picked.length, 'file');
+    const { isKept } = this.#replace(() => files, `Before loading ${name}`);
+    const kept = isKept ? ['Your work so far is among the earlier versions.'] : [];
+    return [...sentences, ...kept].join(' ');
+  }
+
+  /** The zip file to hand in. It has all of the work, and the contract, so that an editor finds the types. */
   download(): File {
     const downloaded = { time: Date.now(), files: this.#files.peek() };
     this.#downloaded.value = downloaded;
@@ -234,158 +250,129 @@ export class Work {
     } catch {
       // A full storage must not prevent the download.
     }
-    const mine = filesWhere(this.#files.peek(), (path) => !isTla(path) || moduleIn(path) === path);
-    return zipWork({ ...mine, ...this.#site.contract });
+    return ownZip({ ...downloaded.files, ...this.#site.contract });
   }
 
-  /**
-   * Returns the files that the work has after loading a zip, besides the zip's own: all parts that the zip lacks, and
-   * the skeleton of the parts that it has. A part is the Raft, the service or a TLA+ file, and is named by its main
-   * file.
-   */
-  #filesToKeep(loaded: SourceFiles): SourceFiles {
-    const mine = this.#files.peek();
-    const partOf = (path: string): string => {
-      if (isTla(path)) return path;
-      return isOfService(path) ? SERVICE_FILE : RAFT_FILE;
-    };
-    const isLoaded = (path: string): boolean => partOf(path) in loaded;
-    // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet, so they are added again. A part
-    // with a file that the skeleton lacks has a layout of its own, and gets none of them.
-    const addedPaths = Object.keys(loaded).filter((path) => !(path in this.#skeleton));
-    const partsWithOwnLayout = addedPaths.map(partOf);
-    const needsSkeleton = (path: string): boolean =>
-      isLoaded(path) && !partsWithOwnLayout.includes(partOf(path));
-    return {
-      ...filesWhere(this.#skeleton, needsSkeleton),
-      ...filesWhere(mine, (path) => !isLoaded(path)),
-    };
-  }
-
-  /** Replaces all files. Keeps the old ones as a version unless that would add nothing, and returns whether it did. */
-  #replace(files: SourceFiles, reason: string): boolean {
-    this.#refresh();
+  /** Replaces the latest files by those that `change` returns, and keeps the old ones as a version. */
+  #replace(
+    change: (files: SourceFiles) => SourceFiles,
+    reason: string,
+  ): { readonly paths: readonly string[]; readonly isKept: boolean } {
+    this.#sync();
     const before = this.#files.peek();
-    const differsFrom = (other: SourceFiles): boolean => changedPaths(before, other).length > 0;
-    const isWorthKeeping = differsFrom(files) && differsFrom(this.#skeleton);
-    if (isWorthKeeping) this.#keepVersion(before, reason);
-    this.#update(files);
-    return isWorthKeeping;
+    const after = change(before);
+    const paths = changedPaths(before, after);
+    const parts = changedParts(before, after, this.#skeleton);
+    const isKept = paths.length > 0 && this.#keepVersion(before, reason, parts);
+    this.#change(changesBetween(before, after));
+    return { paths, isKept };
   }
 
-  /** Keeps a version, unless it is only the skeleton. */
-  #keepUnlessSkeleton(files: SourceFiles, reason: string): void {
-    if (changedPaths(files, this.#skeleton).length > 0) this.#keepVersion(files, reason);
+  /** Adds an earlier version, which the next {@link #sync} stores. Returns false if it would be only the skeleton. */
+  #keepVersion(files: SourceFiles, reason: string, parts: readonly WorkPart[]): boolean {
+    if (changedPaths(files, this.#skeleton).length === 0) return false;
+    const time = Date.now();
+    const [newest] = [...this.#unsaved.versions, ...this.#earlier.peek()];
+    // The random fraction keeps apart the versions that two tabs add in the same millisecond.
+    const id = Math.max(time, Math.floor(newest?.id ?? 0) + 1) + Math.random() / 2;
+    const versions = newestOf([{ id, time, reason, parts, files }, ...this.#unsaved.versions]);
+    this.#unsaved = { ...this.#unsaved, versions };
+    return true;
   }
 
-  /** Adds an earlier version to the list. The next update stores it. */
-  #keepVersion(files: SourceFiles, reason: string): void {
-    this.#unstored = newestOf([{ time: Date.now(), reason, files }, ...this.#unstored]);
-    this.#earlier.value = newestOf([...this.#unstored, ...this.#earlier.peek()]);
+  #change(changes: FileChanges): void {
+    this.#unsaved = { ...this.#unsaved, changes: { ...this.#unsaved.changes, ...changes } };
+    this.#sync();
   }
 
-  /**
-   * Shows the files, and synchronizes them with the storage. A failure of the storage becomes a notice. With the
-   * current files as its argument, it only synchronizes.
-   *
-   * @param readsEarlier - Also reads the earlier versions and the last download. False for a keystroke, which must be
-   *   fast.
-   */
-  #update(files: SourceFiles, readsEarlier = !this.#isUpToDate): void {
+  /** Reads the storage, stores what is unsaved, and shows the result. A failure of the storage becomes a notice. */
+  #sync(): void {
     batch(() => {
-      this.#show(files);
       try {
-        this.#syncWithStorage(readsEarlier);
+        this.#read();
+        this.#save();
         this.#notice.value = this.#store.wasDamaged ? NOTICES.damaged : this.#lastingNotice;
       } catch (error) {
         this.#notice.value = error instanceof NewerFormat ? NOTICES.newer : NOTICES.unsaved;
+        const { versions } = this.#unsaved;
+        const others = this.#earlier.peek().filter((version) => !versions.includes(version));
+        this.#earlier.value = newestOf([...versions, ...others]);
       }
+      const files = withChanges(this.#skeleton, { ...this.#stored, ...this.#unsaved.changes });
+      if (changedPaths(this.#files.peek(), files).length === 0) return;
+      this.#files.value = files;
+      this.#deleting = null;
     });
   }
 
-  /** Synchronizes everything with the storage, also the earlier versions and the last download. */
-  #refresh(): void {
-    const readsEarlier = true;
-    this.#update(this.#files.peek(), readsEarlier);
-  }
+  #read(): void {
+    const { skeleton: lastSkeleton, changes } = this.#store.work();
+    const service = this.#service ?? filesWhere(lastSkeleton ?? {}, isOfService);
+    this.#skeleton = { ...this.#site.skeleton, ...service };
+    this.#earlier.value = this.#store.earlier();
+    const downloaded = this.#store.downloaded();
+    const isNewer = (downloaded?.time ?? 0) > (this.#downloaded.peek()?.time ?? 0);
+    if (isNewer) this.#downloaded.value = downloaded;
 
-  #show(files: SourceFiles): void {
-    if (changedPaths(this.#files.peek(), files).length === 0) return;
-    this.#files.value = files;
-    this.#deleting = null;
-  }
-
-  /** Takes the changes of other tabs from the storage, and stores those of this tab. */
-  #syncWithStorage(readsEarlier: boolean): void {
-    // Merges the stored files into this tab's.
-    const stored = this.#store.work();
-    const theirs = stored?.files ?? this.#stored;
-    const { files, conflicts } = merged(this.#stored, this.#files.peek(), theirs);
-    if (conflicts.length > 0) {
-      this.#keepVersion(theirs, 'From another tab');
+    // This tab is about to overwrite a text that its user has never seen.
+    const overwritten = Object.entries(this.#unsaved.changes).filter(
+      ([path, text]) => changes[path] !== this.#stored[path] && changes[path] !== text,
+    );
+    this.#stored = changes;
+    if (overwritten.length > 0) {
+      const theirs = withChanges(this.#skeleton, changes);
+      const parts = changedParts(
+        theirs,
+        withChanges(theirs, Object.fromEntries(overwritten)),
+        this.#skeleton,
+      );
+      this.#keepVersion(theirs, 'From another tab', parts);
       this.#lastingNotice = NOTICES.conflict;
     }
-    this.#stored = theirs;
-    this.#show(files);
-    const skeleton = this.#mergeNewSkeleton(stored?.skeleton ?? this.#site.skeleton);
-    if (readsEarlier) {
-      this.#earlier.value = newestOf([...this.#unstored, ...this.#store.earlier()]);
-      this.#downloaded.value = this.#store.downloaded() ?? this.#downloaded.peek();
-    }
 
-    // Stores the result. The versions are written too if some are new, or if the work does not fit beside them.
-    const work = { files: this.#files.peek(), skeleton };
-    const hasNewSkeleton = stored === null || changedPaths(stored.skeleton, skeleton).length > 0;
-    const isChanged = hasNewSkeleton || changedPaths(theirs, work.files).length > 0;
-    if (this.#unstored.length > 0) {
-      this.#saveWithVersions(work);
-    } else if (isChanged) {
-      const isSaved = this.#store.trySaveWork(work);
-      if (!isSaved) this.#saveWithVersions(work);
-    }
-    this.#stored = work.files;
+    if (this.#isUpToDate) return;
+    if (lastSkeleton !== null) this.#announceSkeleton({ ...service, ...lastSkeleton });
+    const isNew = lastSkeleton === null || changedPaths(lastSkeleton, this.#skeleton).length > 0;
+    if (isNew) this.#store.saveSkeleton(this.#skeleton);
     this.#isUpToDate = true;
   }
 
-  /** Stores the work with its earlier versions, and drops versions if the storage is full. */
-  #saveWithVersions(work: StoredWork): void {
-    const versions = newestOf([...this.#unstored, ...this.#store.earlier()]);
-    this.#store.save(work, shrinkingLists(versions, this.#unstored));
-    this.#unstored = [];
+  #save(): void {
+    const { changes, versions } = this.#unsaved;
+    if (versions.length === 0 && Object.keys(changes).length === 0) return;
+    const hasVersions = versions.length + this.#earlier.peek().length > 0;
+    this.#store.save(this.#unsaved, this.#skeleton);
+    this.#unsaved = ALL_SAVED;
+    this.#stored = this.#store.work().changes;
     this.#earlier.value = this.#store.earlier();
-    if (this.#earlier.peek().length === 0 && versions.length > 0)
-      this.#lastingNotice = NOTICES.full;
+    if (hasVersions && this.#earlier.peek().length === 0) this.#lastingNotice = NOTICES.full;
   }
 
-  /**
-   * Once in a visit, compares the site's skeleton with the `stored` one, on which the work is based. Files that the
-   * student has not touched get their new text. Returns the skeleton to store with the work.
-   */
-  #mergeNewSkeleton(stored: SourceFiles): SourceFiles {
-    if (this.#isUpToDate) return stored;
-    const service = this.#service ?? filesWhere(stored, isOfService);
-    // If the stored skeleton has no service yet, the service's files must not count as changed.
-    const base = SERVICE_FILE in stored ? stored : { ...stored, ...service };
-    const [mine, skeleton] = [this.#files.peek(), { ...this.#site.skeleton, ...service }];
-    this.#skeleton = skeleton;
-    const { files, conflicts } = merged(base, mine, skeleton);
-    const updated = changedPaths(mine, files);
-    this.#show(files);
-    const isUntouched = changedPaths(base, mine).length === 0;
-    if (isUntouched || updated.length + conflicts.length === 0) return skeleton;
-    if (updated.length > 0) this.#keepVersion(mine, 'Before the skeleton changed');
+  /** Tells the student which files have followed a new skeleton. Only those that the student has not touched do. */
+  #announceSkeleton(old: SourceFiles): void {
+    const [before, after] = [
+      withChanges(old, this.#stored),
+      withChanges(this.#skeleton, this.#stored),
+    ];
+    const updated = changedPaths(before, after);
+    const kept = changedPaths(old, this.#skeleton).filter(
+      (path) => after[path] !== this.#skeleton[path],
+    );
+    if (Object.keys(this.#stored).length === 0 || updated.length + kept.length === 0) return;
+    if (updated.length > 0) {
+      this.#keepVersion(before, 'Before the skeleton changed', changedParts(before, after, old));
+    }
     this.#lastingNotice = [
       'The skeleton has changed since your last visit.',
       ...(updated.length === 0 ? [] : [`Updated: ${listOf(updated)}.`]),
-      ...(conflicts.length === 0 ? [] : [`Kept as you wrote it: ${listOf(conflicts)}.`]),
+      ...(kept.length === 0 ? [] : [`Kept as you wrote it: ${listOf(kept)}.`]),
     ].join(' ');
-    return skeleton;
   }
 }
 
 /** Downloads the code that reads picked files, which the first screen does not need. Rejects with a `WorkError`. */
-function importPickedFiles(): Promise<typeof import('./picked-files.ts')> {
-  return import('./picked-files.ts').catch(() => {
+function importLoadFiles(): Promise<typeof import('./load-files.ts')> {
+  return import('./load-files.ts').catch(() => {
     throw new WorkError(
       'The part of the page for zip files cannot be loaded. Check your connection, and reload the page.',
     );

@@ -2,6 +2,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { firstWorkerStart } from '../engine/watched-worker.ts';
 import { LAB_FILES } from '../lab-site.ts';
+import { checkSite, watchSite } from './site-reach.ts';
 
 export interface OfflineState {
   /** True once the browser has all files of the page. It stays false on a site without HTTPS. */
@@ -32,6 +33,7 @@ export function keepOffline(): OfflineState {
     await registration.update();
   }
   // The page works without the worker, and an update fails whenever there is no network.
-  install().catch(() => {});
+  install().catch(checkSite);
+  watchSite();
   return { isReady, hasNewer };
 }

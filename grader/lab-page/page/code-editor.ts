@@ -9,7 +9,13 @@ import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { Compartment, EditorState, type Extension, type StateEffect } from '@codemirror/state';
+import {
+  Compartment,
+  EditorState,
+  type Extension,
+  type StateEffect,
+  Transaction,
+} from '@codemirror/state';
 import {
   EditorView,
   highlightActiveLine,
@@ -20,6 +26,7 @@ import {
 } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { type ReadonlySignal, signal } from '@preact/signals';
+import { commonEnds } from '../files/changes.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import type { TypesClient } from '../types/types-client.ts';
 import { hangingIndent } from './hanging-indent.ts';
@@ -89,12 +96,15 @@ export class CodeEditor {
       if (this.#tools === null && this.#edited.languageOf(path) !== undefined) this.#loadTools();
       this.#applyTools();
     }
-    // Replaces an outdated text, as a separate step of the undo history.
-    const { doc } = view.state;
-    const insert = view.state.toText(text);
-    if (doc.eq(insert)) return;
-    const changes = { from: 0, to: doc.length, insert };
-    view.dispatch({ changes, annotations: isolateHistory.of('full') });
+    // Replaces the outdated part of the text, as a separate step of the undo history. A cursor elsewhere stays.
+    const [shown, latest] = [view.state.doc.toString(), view.state.toText(text).toString()];
+    if (shown === latest) return;
+    const { prefix, suffix } = commonEnds(shown, latest);
+    const insert = latest.slice(prefix, latest.length - suffix);
+    view.dispatch({
+      changes: { from: prefix, to: shown.length - suffix, insert },
+      annotations: [isolateHistory.of('full'), Transaction.remote.of(true)],
+    });
   }
 
   /** Scrolls to a line, and places the cursor at its first word. */
@@ -151,8 +161,11 @@ export class CodeEditor {
         TOOLS.of([]),
         EditorState.readOnly.of(edited.isReadOnly(path)),
         EditorView.contentAttributes.of({ 'aria-label': path, tabindex: '0' }),
-        EditorView.updateListener.of(({ docChanged, state }) => {
-          if (docChanged) edited.write(path, state.doc.toString());
+        EditorView.updateListener.of(({ transactions, state }) => {
+          const isByUser = transactions.some(
+            (one) => one.docChanged && !one.annotation(Transaction.remote),
+          );
+          if (isByUser) edited.write(path, state.doc.toString());
         }),
       ],
     });

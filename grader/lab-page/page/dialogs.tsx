@@ -1,5 +1,5 @@
 /** Dialogs and menus. The browser keeps the focus in them, and closes them with Escape. */
-import { useSignal } from '@preact/signals';
+import { type Signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { visible } from '../../run/report/visible.ts';
@@ -59,11 +59,13 @@ export function QuestionDialog({ title, verb, children, onConfirm, onClose }: Qu
 
 interface MenuProps {
   readonly label: string;
+  /** The menu keeps this signal up to date. */
+  readonly isOpen?: Signal<boolean>;
   readonly children: ComponentChildren;
 }
 
 /** A button that opens a list of {@link MenuChoice}. */
-export function PopoverMenu({ label, children }: MenuProps) {
+export function PopoverMenu({ label, isOpen, children }: MenuProps) {
   const id = useId();
   const menu = useRef<HTMLDivElement>(null);
   const place = ({ bottom, right }: DOMRect): void => {
@@ -80,7 +82,15 @@ export function PopoverMenu({ label, children }: MenuProps) {
       >
         {label}
       </button>
-      <div id={id} ref={menu} popover="auto" class="menu">
+      <div
+        id={id}
+        ref={menu}
+        popover="auto"
+        class="menu"
+        onBeforeToggle={({ newState }) => {
+          if (isOpen !== undefined) isOpen.value = newState === 'open';
+        }}
+      >
         {children}
       </div>
     </>

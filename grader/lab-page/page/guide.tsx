@@ -8,8 +8,10 @@ import { labGradeOf, progressText } from '../../practice/round/results.ts';
 import { isServiceLab } from '../../run/lab.ts';
 import { pointsText } from '../../run/report/lab-screen.ts';
 import { type HandoutRest, loadHandoutRest } from '../lab-site.ts';
+import { isSiteReachable } from '../offline/site-reach.ts';
 import { ActionLink, HandoutText } from './linked-text.tsx';
 import { ScenarioList, standingOf } from './scenario-list.tsx';
+import { SiteLink } from './site-link.tsx';
 import { Tabs } from './tabs.tsx';
 import type { BenchProps } from './workbench.ts';
 
@@ -154,11 +156,13 @@ function HandoutPage({ bench }: BenchProps) {
           <HandoutText bench={bench} html={html} />
         </details>
       ))}
-      <p>
-        <a href={handout.address} target="_blank" rel="noopener">
-          Open the handout as a page
-        </a>
-      </p>
+      {isSiteReachable.value && (
+        <p>
+          <SiteLink bench={bench} href={handout.address}>
+            Open the handout as a page
+          </SiteLink>
+        </p>
+      )}
     </>
   );
 }

@@ -2,12 +2,12 @@
 import { type ComponentChildren, h } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { visible } from '../../run/report/visible.ts';
-import { Cited } from '../../viewer/paper.tsx';
 import { linkedParts, placeOf } from './places.ts';
+import { CitedText, SiteLink } from './site-link.tsx';
 import type { BenchProps, Workbench } from './workbench.ts';
 
 /**
- * Draws a sentence of a report or a hint. Names and lines of the student's code link to the editor, and `Cited` links
+ * Draws a sentence of a report or a hint. Names and lines of the student's code link to the editor, and `CitedText` links
  * citations of the paper. The sentence can quote the student's code, so it is never parsed as HTML.
  */
 export function LinkedText({ bench, text }: BenchProps & { readonly text: string }) {
@@ -15,7 +15,7 @@ export function LinkedText({ bench, text }: BenchProps & { readonly text: string
     <>
       {linkedParts(visible(text), bench.files.peek()).map(({ text, isCode, place }) => {
         if (place !== null) return <CodeLink bench={bench} name={text} />;
-        return isCode ? <code>{text}</code> : <Cited text={text} />;
+        return isCode ? <code>{text}</code> : <CitedText text={text} />;
       })}
     </>
   );
@@ -45,6 +45,13 @@ function convertChildren({ childNodes }: Element, bench: Workbench): ComponentCh
       return <CodeLink bench={bench} name={textContent} />;
     if (node.matches('a[href^="stories/"]'))
       return <ActionLink text={textContent} onClick={() => bench.openStory(textContent)} />;
+    const href = node.getAttribute('href');
+    if (href !== null)
+      return (
+        <SiteLink bench={bench} href={href}>
+          {convertChildren(node, bench)}
+        </SiteLink>
+      );
     const props = Object.fromEntries([...attributes].map(({ name, value }) => [name, value]));
     return h(localName, { ...props, ...EXTRA_ATTRIBUTES[localName] }, convertChildren(node, bench));
   });
@@ -52,7 +59,7 @@ function convertChildren({ childNodes }: Element, bench: Workbench): ComponentCh
 
 /** Links the citations of the paper in a text, unless the text is in a link, in code, or in a summary. */
 function withCitations({ data, parentElement }: Text): ComponentChildren {
-  return parentElement?.closest('a, code, summary') ? data : <Cited text={data} />;
+  return parentElement?.closest('a, code, summary') ? data : <CitedText text={data} />;
 }
 
 /** A link within the page. A button would not flow with the text around it. */
@@ -78,7 +85,6 @@ export function ActionLink({
 
 /** The attributes that a handout's elements get, by tag. A block that scrolls must be reachable by keyboard. */
 const EXTRA_ATTRIBUTES: Readonly<Record<string, object>> = {
-  a: { target: '_blank', rel: 'noopener' },
   pre: { tabIndex: 0 },
   table: { tabIndex: 0 },
   img: { loading: 'lazy' },

@@ -11,6 +11,7 @@ import type { Flight } from '../../viewer/recorder/flight.ts';
 import { scenariosPathOf } from '../lab-site.ts';
 import { LinkedText } from './linked-text.tsx';
 import { ReportDetails } from './report-details.tsx';
+import { SiteLink } from './site-link.tsx';
 import { ViewerDialog } from './viewer-dialog.tsx';
 import type { BenchProps } from './workbench.ts';
 
@@ -43,13 +44,9 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
         <div>
           <Verdict bench={bench} grade={grade} failure={failure} />
           <p class="quiet">
-            <a
-              href={`${scenariosPathOf(lab)}.html#${lab}${number}-${name}`}
-              target="_blank"
-              rel="noopener"
-            >
+            <SiteLink bench={bench} href={`${scenariosPathOf(lab)}.html#${lab}${number}-${name}`}>
               Scenario {id}
-            </a>
+            </SiteLink>
             : {title}
           </p>
         </div>

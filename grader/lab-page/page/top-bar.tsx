@@ -2,6 +2,7 @@
 
 import { labGradeOf } from '../../practice/round/results.ts';
 import { isRaftLab } from '../../run/lab.ts';
+import { SiteLink } from './site-link.tsx';
 import { WorkMenu } from './work-menu.tsx';
 import type { BenchProps } from './workbench.ts';
 
@@ -13,7 +14,9 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
   return (
     <header class="top">
       <h1>
-        <a href="index.html">Raft labs</a>
+        <SiteLink bench={bench} href="index.html" target="_self">
+          Raft labs
+        </SiteLink>
       </h1>
       <select
         aria-label="Lab"

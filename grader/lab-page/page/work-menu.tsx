@@ -4,7 +4,9 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { visible } from '../../run/report/visible.ts';
-import { changedPaths } from '../files/merge.ts';
+import { changedPaths } from '../files/changes.ts';
+import { listOf } from '../files/file-names.ts';
+import type { EarlierWork } from '../files/stored-format.ts';
 import { complaintOf, MenuChoice, PopoverMenu, QuestionDialog } from './dialogs.tsx';
 import { download, lastDownloadText, TIME } from './work-status.tsx';
 import type { BenchProps } from './workbench.ts';
@@ -12,6 +14,7 @@ import type { BenchProps } from './workbench.ts';
 export function WorkMenu({ bench }: BenchProps) {
   const { work } = bench;
   const picker = useRef<HTMLInputElement>(null);
+  const isOpen = useSignal(false);
   const isAsking = useSignal(false);
   const ask = (value: boolean) => (): void => {
     isAsking.value = value;
@@ -30,19 +33,25 @@ export function WorkMenu({ bench }: BenchProps) {
     const picked = [...(input.files ?? [])];
     // Otherwise the same file cannot be chosen twice.
     input.value = '';
-    if (picked.length > 0) void replaceWork(() => work.load(picked, bench.files.value));
+    if (picked.length > 0) void replaceWork(() => work.load(picked, bench.openLab));
   };
   const reset = (): string => {
     work.reset();
     return 'You have the skeleton again.';
   };
-  const restore = (version: (typeof work.earlier.value)[number]): string => {
-    work.restore(version);
-    return `You have the version of ${TIME.format(version.time)} again.`;
+  const restore = (version: EarlierWork): string => {
+    const paths = work.restore(version, bench.lab.value);
+    const time = TIME.format(version.time);
+    if (paths.length === 0)
+      return `Nothing changed: this lab's files are as in the version of ${time}.`;
+    return `You have the version of ${time} again in ${listOf(paths)}.`;
   };
+  // This reads all files of a version, which is too slow for each keystroke. So it waits until the menu is open.
+  const changesBy = (version: EarlierWork): readonly string[] =>
+    changedPaths(work.files.value, work.afterRestoring(version, bench.lab.value));
   return (
     <>
-      <PopoverMenu label="My work">
+      <PopoverMenu label="My work" isOpen={isOpen}>
         <p>
           Your work is only in this browser, under the address <b>{location.host}</b>. A browser can
           delete it: Safari does after seven days without a visit. Download it to have a copy, and
@@ -64,17 +73,16 @@ export function WorkMenu({ bench }: BenchProps) {
             onChoose={() => replaceWork(() => restore(version))}
           >
             {visible(version.reason)} <small>{TIME.format(version.time)}</small>
-            <small>
-              Changes{' '}
-              {visible(changedPaths(work.files.value, version.files).join(', ')) || 'no file'}
-            </small>
+            {isOpen.value && (
+              <small>Changes {visible(changesBy(version).join(', ')) || 'no file'}</small>
+            )}
           </MenuChoice>
         ))}
       </PopoverMenu>
       <input
         ref={picker}
         type="file"
-        accept=".zip,.ts,.tla"
+        accept=".zip,.ts,.tla,.cfg"
         multiple
         hidden
         onChange={({ currentTarget }) => load(currentTarget)}

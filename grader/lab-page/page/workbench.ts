@@ -13,9 +13,9 @@ import { isPassed, type LabResults, type NextThing } from '../../practice/round/
 import { fileOf, hasFeature, isServiceLab, type Lab, moduleOf, RAFT_FILE } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { WebGrader } from '../engine/web-grader.ts';
+import { changedPaths } from '../files/changes.ts';
 import { featureOfLayer, filesWhere, isOfService, isTla } from '../files/file-names.ts';
-import { changedPaths } from '../files/merge.ts';
-import { Work } from '../files/work.ts';
+import { type OpenLab, Work } from '../files/work.ts';
 import type { LabSiteData, OfferedLab, SourceFiles, WebLabData } from '../lab-site.ts';
 import type { ExampleReport } from '../tla/protocol.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
@@ -146,6 +146,12 @@ export class Workbench {
       untracked(() => this.#notePassed(results));
       if (this.#isFollowing) untracked(() => this.#follow(results));
     });
+  }
+
+  /** The open lab, as loading needs it. */
+  get openLab(): OpenLab {
+    const tlaFiles = this.#data.value?.tlaFiles ?? {};
+    return { lab: this.lab.value, shown: this.files.value, tlaFiles };
   }
 
   /** Returns the lab with an id. For an unknown id, returns the lab that was open last, or else the first one. */
@@ -287,7 +293,7 @@ export class Workbench {
   #notePassed(results: LabResults): void {
     for (const part of this.steps.value) {
       if (part.step !== null && isPassed(part, results))
-        this.work.notePassed(this.#playedWork, part.lab.id, part.step.number);
+        this.work.notePassed(this.#playedWork, part.lab, part.step.number);
     }
   }
 
