@@ -5,6 +5,7 @@ import { decodeText } from '../../base/decode.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { Task } from '../../grade/reader-messages.ts';
 import { Reader, ReaderEnded } from '../../grade/reader-process.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
 import { plainly } from '../../run/report/visible.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { UsageError } from '../command-line.ts';
@@ -15,8 +16,29 @@ const SIZE_MB = 100;
 /** The processor time limit per trace, in milliseconds. */
 const PROCESSOR_MS = 120_000;
 
-/** Returns the text of a trace file. Unpacks gzip files, such as the traces that `class grade` writes. */
+/** Returns the text of a trace file. It refuses a schedule, which has the inputs of a run but not its events. */
 export async function readTraceText(path: string): Promise<string> {
+  const text = await readRunText(path);
+  if (!isSchedule(text)) return text;
+  const file = shellWord(path);
+  throw new UsageError(
+    `${path} is a schedule, and not a trace: it has the actions of a run, but not what the servers did.\n` +
+      `To watch it: npx raft-lab play ${file}\nTo run it in a debugger: npx raft-lab debug ${file}`,
+  );
+}
+
+/** True for a text that has the two fields which every schedule needs, and not the header of a trace. */
+function isSchedule(text: string): boolean {
+  return !startsWithHeader(text) && /"servers"\s*:/.test(text) && /"steps"\s*:/.test(text);
+}
+
+/** True if the first line is the header of a trace. */
+export function startsWithHeader(text: string): boolean {
+  return /^.*"kind"\s*:\s*"header"/.test(text);
+}
+
+/** Returns the text of a trace or a schedule. Unpacks gzip files, such as the traces that `class grade` writes. */
+export async function readRunText(path: string): Promise<string> {
   const content = await read(path, ' To record a run: npx raft-lab grade <folder> --trace <file>');
   const maxOutputLength = SIZE_MB * 1_000_000;
   if (content.length > maxOutputLength) throw tooLarge(path);

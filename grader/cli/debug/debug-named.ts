@@ -16,7 +16,7 @@ import { prepareWork } from '../common/begin-labs.ts';
 import { checkSubmission, checkWork } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
 import { requireSupport, selectLabs, usualLabs } from '../common/selection.ts';
-import { readTraceText } from '../common/trace-file.ts';
+import { readRunText } from '../common/trace-file.ts';
 import { type DebugOptions, debugRun } from './debug-run.ts';
 import { debuggedRaft, type FoundRun, findRun } from './find-run.ts';
 import { debugGo, debugGoService } from './go/debug-go.ts';
@@ -54,7 +54,7 @@ export async function debugNamed(name: string, options: NamedOptions): Promise<0
   // A trace of the service. If a file has the name of a scenario, the name means the scenario.
   const isFile = existsSync(name) && !raftCourse.some((lab) => hasScenario(lab, name));
   if (isFile) {
-    const text = await readTraceText(name);
+    const text = await readRunText(name);
     if (isServiceTrace(text)) return debugServiceTrace(name, text, options);
   }
 

@@ -30,7 +30,7 @@ import type { Recorded } from '../../trace/lines.ts';
 import { quietly } from '../../worker/console.ts';
 import { type LoadedSubmission, playScenario } from '../../worker/local/in-process.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
-import { readTraceText } from '../common/trace-file.ts';
+import { readRunText, startsWithHeader } from '../common/trace-file.ts';
 import type { DebuggedRun } from './debugged-run.ts';
 import type { DebuggedSubmission } from './load-code.ts';
 
@@ -98,10 +98,9 @@ export async function findRun(
     throw new UsageError(`There is no scenario or file ${name}. Scenarios: ${known.join(', ')}.`);
   }
   if (seed !== undefined) throw new UsageError(`${file} holds one run. Leave out --seed.`);
-  const text = await readTraceText(file);
+  const text = await readRunText(file);
   // A trace can be named `.json` too, but its first line is a header.
-  const startsWithHeader = /^.*"kind"\s*:\s*"header"/.test(text);
-  const isSchedule = /\.json$/i.test(file) && !startsWithHeader;
+  const isSchedule = /\.json$/i.test(file) && !startsWithHeader(text);
   try {
     const run = isSchedule
       ? quietly(() => runOfSchedule(readSchedule(text), submission))

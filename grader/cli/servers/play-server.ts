@@ -9,6 +9,7 @@ import { HttpError } from '../../real-cluster/http-error.ts';
 import { readSchedule, ScheduleError } from '../../run/search/file.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import type { TimedSchedule } from '../../run/timed-schedule.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import { recordedStories } from '../../viewer/bundles/recorded-stories.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
@@ -25,6 +26,8 @@ const NO_RAFT = { problem: 'No Raft is loaded. To watch a story, click "More" an
 export interface PlayServerOptions {
   /** The folder of another Raft that gets the same steps. */
   readonly beside?: string;
+  /** The run that the page opens with. */
+  readonly run?: TimedSchedule | null;
   /** Loads no Raft. */
   readonly stories?: true;
   /** A free port by default. */
@@ -34,11 +37,11 @@ export interface PlayServerOptions {
 /** Serves the playground for a submission. */
 export async function startPlayServer(
   folder: string,
-  { beside, stories, port = 0 }: PlayServerOptions = {},
+  { beside, stories, run = null, port = 0 }: PlayServerOptions = {},
 ): Promise<Server> {
   const pages = new Set<ServerResponse>();
   const server = await startPageServer(port, (request, response) =>
-    respond({ folder, beside, stories, pages }, request, response),
+    respond({ folder, beside, stories, run, pages }, request, response),
   );
   const stop = watchSaves(folder, (file) => {
     // The page itself saves runs as `schedules/played…`. They do not change the code.
@@ -54,12 +57,13 @@ interface Served {
   readonly folder: string;
   readonly beside: string | undefined;
   readonly stories: true | undefined;
+  readonly run: TimedSchedule | null;
   /** The pages that wait for changes. */
   readonly pages: Set<ServerResponse>;
 }
 
 async function respond(
-  { folder, beside, stories, pages }: Served,
+  { folder, beside, stories, run, pages }: Served,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -96,6 +100,9 @@ async function respond(
         'application/json',
         JSON.stringify(await codeOf(beside, { isQuoted: false })),
       );
+      break;
+    case 'GET /run':
+      answer(response, 200, 'application/json', JSON.stringify(run));
       break;
     case 'GET /stories':
       answer(response, 200, 'application/json', await recordedStories());

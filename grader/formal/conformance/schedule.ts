@@ -5,7 +5,7 @@
 
 import { type Feature, firstLabWith, type Lab } from '../../run/lab.ts';
 import type { Counterexample, ScheduleStep } from '../../run/schedule.ts';
-import { scheduleText } from '../../run/search/file.ts';
+import { formatSchedule } from '../../run/search/file.ts';
 import { scheduleOf } from '../../run/search/recorded.ts';
 import { renumbered } from '../../run/search/simplify.ts';
 import type { Weakening } from '../tla/tlc/models.ts';
@@ -49,7 +49,7 @@ export function counterexamplesText(all: readonly Counterexample[]): string {
     const head = Object.entries(about).map(
       ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},\n`,
     );
-    const text = scheduleText(schedule).trimEnd().replaceAll('\n', '\n  ');
+    const text = formatSchedule(schedule).trimEnd().replaceAll('\n', '\n  ');
     return `{\n${head.join('')}  "schedule": ${text}\n}`;
   });
   return `[\n${texts.join(',\n')}\n]\n`;

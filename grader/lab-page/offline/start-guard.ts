@@ -2,7 +2,8 @@
  * Watches the start of the lab page. If the lab does not appear, it says why, and offers the stored work. This script
  * stands in the page's HTML, so it needs no request.
  */
-import { saveFile, zipWork } from '../files/download.ts';
+import { saveFile } from '../../viewer/save-file.ts';
+import { zipWork } from '../files/download.ts';
 import { WorkStore } from '../files/work-store.ts';
 
 /** After this time, a request may have stalled. The lab can still start later. */

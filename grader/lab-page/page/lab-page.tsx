@@ -1,10 +1,13 @@
 /**
  * The main script of the lab page, on which a student does the labs in a browser. It loads the site's data, and draws
- * the three panes: the guide, the code and the result. The address can name a lab: `lab.html#2B`.
+ * the three panes: the guide, the code and the result. The address can name a lab, as in `lab.html#2B`,
+ * and it keeps the view of the playground and of a story.
  */
+
 import { computed, effect } from '@preact/signals';
 import { render } from 'preact';
 import { visible } from '../../run/report/visible.ts';
+import { readAddress, writeAddress } from '../../viewer/address.ts';
 import { loadLabSite } from '../lab-site.ts';
 import { keepOffline } from '../offline/keep-offline.ts';
 import { TypesClient } from '../types/types-client.ts';
@@ -12,7 +15,7 @@ import { CodePane } from './code-pane.tsx';
 import { Guide } from './guide.tsx';
 import { ResultPane } from './result-pane.tsx';
 import { TopBar } from './top-bar.tsx';
-import { PlaygroundDialog, StoryDialog } from './viewer-dialog.tsx';
+import { keepDialogsInAddress, PlaygroundDialog, StoryDialog } from './viewer-dialog.tsx';
 import { Workbench } from './workbench.ts';
 
 const PANES = [
@@ -30,7 +33,7 @@ const types = new TypesClient();
 const offline = keepOffline();
 
 function labInAddress(): string {
-  return location.hash.slice(1).toUpperCase();
+  return readAddress().name.toUpperCase();
 }
 
 /**
@@ -108,9 +111,10 @@ function Notices() {
 
 addEventListener('hashchange', () => {
   const lab = bench.labWith(labInAddress());
+  writeAddress({ name: lab.id });
   bench.begin(lab).catch(() => {
     bench.reportOffline(`Lab ${lab.id}`);
-    history.replaceState(null, '', `#${bench.lab.value.id}`);
+    writeAddress({ name: bench.lab.value.id });
   });
 });
 // Ctrl+S and Ctrl+Enter run the lab.
@@ -129,8 +133,9 @@ addEventListener(
 effect(() => {
   document.title = `Lab ${bench.lab.value.id}: ${bench.lab.value.title}`;
   // Each tab keeps its own lab, also after a reload.
-  history.replaceState(null, '', `#${bench.lab.value.id}`);
+  writeAddress({ name: bench.lab.value.id });
 });
+keepDialogsInAddress(bench);
 render(<LabPage />, app);
 
 // TypeScript is several times as large as the page, so it waits for the first verdict on a Raft.

@@ -2,11 +2,14 @@
  * Dialogs that show the picture of a run, a story or the playground. Their content is in an iframe, because the viewer
  * has its own styles and keyboard shortcuts.
  */
+
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { isRaftLab } from '../../run/lab.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import { keepInAddress } from '../../viewer/addressed-view.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { LAB_FILES } from '../lab-site.ts';
-import type { BenchProps } from './workbench.ts';
+import type { BenchProps, Workbench } from './workbench.ts';
 
 /** A message to `viewer-frame.tsx`. */
 export type FrameContent =
@@ -19,22 +22,25 @@ interface ViewerDialogProps {
   readonly content: FrameContent;
   /** A closed dialog keeps its iframe, so that the playground keeps its steps. */
   readonly isOpen: boolean;
+  /** The prefix of the viewer's fields in the page's address. Without one, they are not in it. */
+  readonly prefix?: string;
   onClose(): void;
 }
 
-export function ViewerDialog({ title, content, isOpen, onClose }: ViewerDialogProps) {
+export function ViewerDialog({ title, content, isOpen, prefix, onClose }: ViewerDialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const frame = useRef<HTMLIFrameElement>(null);
   const send = (): void => {
-    if (!isOpen) return;
     frame.current?.contentWindow?.postMessage(content, location.origin);
-    frame.current?.focus();
+    if (isOpen) frame.current?.focus();
   };
   useLayoutEffect(() => {
     if (isOpen) dialog.current?.showModal();
     else dialog.current?.close();
   }, [isOpen]);
-  useLayoutEffect(send, [isOpen, content]);
+  useLayoutEffect(() => {
+    if (isOpen) send();
+  }, [isOpen, content]);
   return (
     <dialog ref={dialog} class="viewer" aria-label={title} onClose={onClose}>
       <form method="dialog">
@@ -43,7 +49,13 @@ export function ViewerDialog({ title, content, isOpen, onClose }: ViewerDialogPr
           Close <kbd>Esc</kbd>
         </button>
       </form>
-      <iframe ref={frame} title={title} src={LAB_FILES.viewer} onLoad={send} />
+      <iframe
+        ref={frame}
+        title={title}
+        src={LAB_FILES.viewer}
+        data-address={prefix}
+        onLoad={send}
+      />
     </dialog>
   );
 }
@@ -71,6 +83,7 @@ export function PlaygroundDialog({ bench }: BenchProps) {
       title="Playground"
       content={content}
       isOpen={state.value === 'open'}
+      prefix=""
       onClose={close}
     />
   );
@@ -82,5 +95,25 @@ export function StoryDialog({ bench }: BenchProps) {
   const close = (): void => {
     bench.story.value = null;
   };
-  return content && <ViewerDialog title="A story" content={content} isOpen onClose={close} />;
+  return (
+    content && (
+      <ViewerDialog title="A story" content={content} isOpen prefix="story." onClose={close} />
+    )
+  );
+}
+
+/** Keeps in the address which dialog is open. A link with a run opens the playground, unless it says `closed`. */
+export function keepDialogsInAddress(bench: Workbench): void {
+  keepInAddress({
+    fields: () => ({ playground: bench.playground.value, story: bench.story.value ?? undefined }),
+    async restore({ playground, story, run }) {
+      bench.story.value = story ?? null;
+      const opens = playground === 'open' || (run !== undefined && playground !== 'closed');
+      const wasUsed = playground === 'closed' || bench.playground.value !== 'unused';
+      // The labs in TLA+ and those of the service have no playground.
+      if (opens && !isRaftLab(bench.lab.value)) await bench.begin(bench.labWith('2A'));
+      if (opens) bench.openPlayground();
+      else if (wasUsed) bench.playground.value = 'closed';
+    },
+  });
 }

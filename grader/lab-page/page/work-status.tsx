@@ -1,5 +1,5 @@
 /** Says where the work is, and when it was last downloaded. A browser can delete it, so the page asks for a copy. */
-import { saveFile } from '../files/download.ts';
+import { saveFile } from '../../viewer/save-file.ts';
 import type { BenchProps, Workbench } from './workbench.ts';
 
 export const TIME = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });

@@ -9,6 +9,7 @@ import { addressOf } from '../../cli/servers/page-server.ts';
 import { startSiteServer } from '../../cli/servers/site-server.ts';
 import { brokenRules, openPage } from '../../testing/browser.test-helper.ts';
 import { tenMinutes } from '../../viewer/primer/ten-minutes.ts';
+import type { SiteAudience } from './guides.ts';
 import { homeFor } from './home.tsx';
 import { buildSite } from './site.ts';
 import { storiesFor } from './stories.tsx';
@@ -108,9 +109,9 @@ export async function present(last: string, least: number): Promise<number> {
   }
 }
 
-export function serveFirstScreens(): void {
+export function serveFirstScreens(audiences: readonly SiteAudience[] = AUDIENCES): void {
   beforeAll(async () => {
-    for (const audience of AUDIENCES) {
+    for (const audience of audiences) {
       const out = join(folder, audience);
       const [home, parts] = [await homeFor(audience), [await storiesFor(audience, out)]];
       const url = audience === 'everybody' ? URL_OF_SITE : undefined;

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import type { Json, Message } from '../../../skeleton/contract/index.ts';
 import { withAdministrator } from '../../trace/administrator.ts';
 import type { Schedule } from '../schedule.ts';
-import { readSchedule, ScheduleError, scheduleText } from './file.ts';
+import type { TimedSchedule } from '../timed-schedule.ts';
+import { readSchedule, readTimedSchedule, ScheduleError, scheduleText } from './file.ts';
 
 /** Everything that a schedule can have. */
 const whole: Schedule = {
@@ -53,6 +54,18 @@ it('a schedule written by hand needs only servers and steps', () => {
   });
 });
 
+it('a run of the playground has version 6, and a test gets it without its times', () => {
+  const timed: TimedSchedule = {
+    ...whole,
+    steps: whole.steps.map((step, at) => ({ ...step, at, outcome: { votedFor: null, sends: 2 } })),
+    shown: { now: 20, held: [origin(1, 's1', 's2')], past: { step: 2, event: 1 } },
+  };
+  const text = scheduleText(timed);
+  expect(text).toContain('"version": 6');
+  expect(readTimedSchedule(text)).toEqual(timed);
+  expect(readSchedule(text)).toEqual(whole);
+});
+
 const VERSION_3 = `{
   "version": 3,
   "scenario": "search",
@@ -68,8 +81,9 @@ const VERSION_3 = `{
 }
 `;
 
-it('a file of version 3 keeps every byte', () => {
-  expect(scheduleText(readSchedule(VERSION_3))).toBe(VERSION_3);
+it('a file of version 3 loses nothing', () => {
+  const { version: _, ...fields } = JSON.parse(VERSION_3);
+  expect(readSchedule(VERSION_3)).toEqual(fields);
 });
 
 function asking(name: string, body: Json): Schedule {
@@ -80,18 +94,18 @@ function asking(name: string, body: Json): Schedule {
   };
 }
 
-it('a schedule with an administrator has version 4, and can end with a liveness check', () => {
+it('a schedule with an administrator can end with a liveness check', () => {
   const schedule = asking('Reconfigure', { voters: ['s2'], learners: [] });
-  expect(scheduleText(schedule)).toContain('"version": 4');
+  expect(readSchedule(JSON.stringify({ version: 4, ...schedule }))).toEqual(schedule);
   expect(readSchedule(scheduleText(schedule))).toEqual(schedule);
 });
 
-it('a liveness check with links has version 5, and names only servers', () => {
+it('a liveness check with links names only servers', () => {
   const withLink = (to: string): Schedule => ({
     ...asking('TransferLeadership', { to: 's2' }),
     healing: { servers: ['s2'], until: 'applied', links: [['s1', to]] },
   });
-  expect(scheduleText(withLink('s2'))).toContain('"version": 5');
+  expect(readSchedule(JSON.stringify({ version: 5, ...withLink('s2') }))).toEqual(withLink('s2'));
   expect(readSchedule(scheduleText(withLink('s2')))).toEqual(withLink('s2'));
   expect(() => readSchedule(scheduleText(withLink('s9')))).toThrow('`healing` names s9');
   expect(() => readSchedule(scheduleText(withLink('admin')))).toThrow('without `puppets`');
@@ -120,8 +134,36 @@ const wrongFiles: Readonly<Record<string, readonly [unknown, string]>> = {
     '`steps[0]` has an unknown `does`: "sleep"',
   ],
   'an unknown field': [
-    { servers: ['s1'], steps: [{ ...timeout, at: 5 }] },
-    '`steps[0]` has an unknown field `at`',
+    { servers: ['s1'], steps: [{ ...timeout, when: 5 }] },
+    '`steps[0]` has an unknown field `when`',
+  ],
+  'a later version': [
+    { version: 7, servers: [], steps: [], more: 1 },
+    '`version` is newer than this kit',
+  ],
+  'a server twice': [
+    { servers: ['s1', 's1'], steps: [] },
+    '`servers` must not name a server twice',
+  ],
+  'a fraction': [
+    { servers: ['s1'], steps: [{ ...timeout, id: 1.5 }] },
+    '`steps[0].id` must be an integer',
+  ],
+  'a text for a number': [
+    { servers: [], seed: '1', steps: [] },
+    '`seed` must be of the type number',
+  ],
+  'a step that is no object': [
+    { servers: [], steps: [null] },
+    '`steps[0]` must be of the type object',
+  ],
+  'a request without a command': [
+    { servers: ['s1'], steps: [{ ...timeout, does: 'clientRequest' }] },
+    '`steps[0]` has no field `command`',
+  ],
+  'a message without a sender': [
+    { servers: ['s1'], steps: [{ id: 1, does: 'say', message: {} }] },
+    '`steps[0]`: message.from',
   ],
   'a step without its server': [
     { servers: ['s1'], steps: [{ id: 1, does: 'crash' }] },

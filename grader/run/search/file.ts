@@ -1,76 +1,67 @@
 /**
- * Writes a schedule as a JSON file with one line for each step, and reads it. `schedule.schema.json` has the format.
+ * Writes a schedule as a JSON file with one line for each step, and reads it. `schedule-shape.ts` has the format.
  */
 
-import type { ValidateFunction } from 'ajv';
-import { Ajv2020 } from 'ajv/dist/2020.js';
+import { safeParse } from 'valibot';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { WrongShape } from '../../sim/field.ts';
 import { checkMessage } from '../../sim/shape.ts';
-import {
-  ADMINISTRATOR,
-  type AdminRequest,
-  isAdminRequest,
-  isExtended,
-} from '../../trace/administrator.ts';
-import { complaint } from '../../trace/file.ts';
+import { ADMINISTRATOR, type AdminRequest, isAdminRequest } from '../../trace/administrator.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
-import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import traceSchema from '../../trace/trace.schema.json' with { type: 'json' };
 import type { PuppetStep, Schedule, ScheduleStep } from '../schedule.ts';
-import schema from './schedule.schema.json' with { type: 'json' };
+import { type TimedSchedule, withoutTimes } from '../timed-schedule.ts';
+import { describeIssue, SCHEDULE_SHAPE, SCHEDULE_VERSION } from './schedule-shape.ts';
 
 /** Thrown for a file that is not a valid schedule. The message names the step and the field. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
 }
 
-/**
- * Returns the text of a schedule's file. It states the lowest version of the format that can hold the schedule, so that
- * earlier releases of the kit open it if they can.
- */
-export function scheduleText(schedule: Schedule): string {
-  const { steps, healing, ...run } = schedule;
-  const version = versionOf(schedule);
-  const head = Object.entries({
-    ...(version > 1 && { version }),
-    ...run,
-    ...(healing && { healing }),
-  }).map(([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`);
+/** Returns the text of a schedule's file. */
+export function scheduleText(schedule: TimedSchedule): string {
+  return formatSchedule({ version: SCHEDULE_VERSION, ...schedule });
+}
+
+/** Returns JSON with a line for each field and each step. */
+export function formatSchedule({
+  steps,
+  ...fields
+}: TimedSchedule & { readonly version?: number }): string {
+  const head = Object.entries(fields).flatMap(([name, value]) =>
+    value === undefined ? [] : `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
+  );
   const lines = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
   const list = lines === '' ? '[]' : `[\n${lines}\n  ]`;
   return ['{', ...head, `  "steps": ${list}`, '}', ''].join('\n');
 }
 
-/** Returns the first version of the format that has all the fields and values which this schedule uses. */
-function versionOf({ healing, puppets, extended, slowDisks }: Schedule): number {
-  if (extended !== undefined || slowDisks || healing?.links !== undefined) return 5;
-  if (isExtended({ puppets })) return 4;
-  if (healing === undefined) return 1;
-  return healing.until === 'caught-up' || healing.despite !== undefined ? 3 : 2;
+/**
+ * Reads a schedule for a test, which needs no times.
+ *
+ * @throws {@link ScheduleError}
+ */
+export function readSchedule(content: FileContent): Schedule {
+  return withoutTimes(readTimedSchedule(content));
 }
 
 /** @throws {@link ScheduleError} */
-export function readSchedule(content: FileContent): Schedule {
-  const validate = fileValidator();
-  const value = parsed(content);
-  if (!validate(value)) throw new ScheduleError(complaint(validate.errors ?? [], 'the schedule'));
-  const { version: _, ...fields } = value;
-  const schedule = { ...fields, initial: value.initial ?? value.servers };
-  checkReferences(schedule);
-  return schedule;
+export function readTimedSchedule(content: FileContent): TimedSchedule {
+  return checkSchedule(parsed(content));
 }
 
-type ScheduleFile = Omit<Schedule, 'initial'> &
-  Partial<Schedule> & { readonly version?: 1 | 2 | 3 | 4 | 5 };
-let compiled: ValidateFunction<ScheduleFile> | null = null;
-
-/** The schema, compiled when the first schedule is read, because this takes a moment. */
-function fileValidator(): ValidateFunction<ScheduleFile> {
-  const options = { ...OWN_SCHEMA, discriminator: true, useDefaults: true, schemas: [traceSchema] };
-  compiled ??= new Ajv2020(options).compile<ScheduleFile>(schema);
-  return compiled;
+/**
+ * Checks the JSON of a schedule's file, and fills in the defaults.
+ *
+ * @throws {@link ScheduleError}
+ */
+export function checkSchedule(value: unknown): TimedSchedule {
+  const result = safeParse(SCHEDULE_SHAPE, value, { abortEarly: true });
+  if (!result.success) throw new ScheduleError(describeIssue(result.issues[0]));
+  const { version: _, ...fields } = result.output;
+  const schedule = { ...fields, initial: fields.initial ?? fields.servers };
+  checkReferences(schedule);
+  return schedule;
 }
 
 function parsed(content: FileContent): unknown {
@@ -117,8 +108,8 @@ function checkReferences({ servers, puppets, initial, steps, healing }: Schedule
     if ('server' in step) {
       requireKnown([step.server], where);
     } else {
-      requireKnown([step.message.from, step.message.to], where);
       if (step.does === 'say') checkSaid(step, puppets, where);
+      requireKnown([step.message.from, step.message.to], where);
       if (step.does === 'say' && isAdminRequest(step.message))
         requireKnown(wantedBy(step.message, where), where);
     }
@@ -134,15 +125,15 @@ function referencesOf(step: ScheduleStep): readonly number[] {
 
 /** Checks that the sender of a `say` step is a puppet, and that its message is well-formed. */
 function checkSaid({ message }: PuppetStep, puppets: readonly ServerId[], where: string): void {
-  if (!puppets.includes(message.from)) {
-    const text = `${where} lets ${nameOf(message.from)} say something, but it is not in \`puppets\``;
-    throw new ScheduleError(text);
-  }
   try {
     checkMessage(message, null);
   } catch (error) {
     if (error instanceof WrongShape) throw new ScheduleError(`${where}: ${error.message}`);
     throw error;
+  }
+  if (!puppets.includes(message.from)) {
+    const text = `${where} lets ${nameOf(message.from)} say something, but it is not in \`puppets\``;
+    throw new ScheduleError(text);
   }
 }
 

@@ -110,7 +110,7 @@ describe('a liveness check', () => {
     expect(ended.message).toContain('after 20 s');
     const plain = withPlainNames(schedule);
     expect(plain.healing?.servers).toEqual(['s1', 's2']);
-    expect(JSON.parse(scheduleText(plain)).version).toBe(2);
+    expect(readSchedule(JSON.stringify({ version: 2, ...plain }))).toEqual(plain);
     expect(readSchedule(scheduleText(plain))).toEqual(plain);
   });
 
@@ -119,7 +119,7 @@ describe('a liveness check', () => {
     [{ healing: ALL, puppets: ['s1'] }, '`healing` needs a cluster without `puppets`'],
     [{ healing: { ...ALL, until: 'never' } }, 'until'],
     [{ healing: { ...ALL, despite: ['rain'] } }, 'despite'],
-    [{ version: 6 }, 'version'],
+    [{ version: 7 }, 'version'],
   ])('is refused in a file with %j', (fields, message) => {
     expect(() => readSchedule(JSON.stringify({ ...TROUBLE, ...fields }))).toThrow(message);
   });

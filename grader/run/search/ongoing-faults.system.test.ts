@@ -55,12 +55,9 @@ describe.each<[Partial<Healing>, string, string]>([
     expect(playSchedule(withLivenessCheck(fields), await judgedWith('reference')).ended).toBeNull();
   });
 
-  it('is saved as version 3, and read without loss', () => {
+  it('is saved and read without loss', () => {
     const saved = scheduleText(withLivenessCheck(fields));
-    expect([JSON.parse(saved).version, readSchedule(saved)]).toEqual([
-      3,
-      withLivenessCheck(fields),
-    ]);
+    expect(readSchedule(saved)).toEqual(withLivenessCheck(fields));
   });
 });
 

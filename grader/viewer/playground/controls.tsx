@@ -5,8 +5,9 @@ import { isExtended } from '../../trace/administrator.ts';
 import { exportOf } from '../../trace/disks.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import { MoreButton } from '../ring/more.tsx';
-import { pastEventOf, presentOf } from './play-actions.ts';
-import { type PlaygroundState, realServersOf, SERVERS, scheduleFor } from './playground-state.ts';
+import { realServersOf, SERVERS, scheduleFor } from './clusters.ts';
+import { canAct, pastEventOf, presentOf } from './play-actions.ts';
+import type { PlaygroundState } from './playground-state.ts';
 
 interface ControlProps {
   readonly playground: PlaygroundState;
@@ -39,7 +40,7 @@ export function CommandButton({ playground }: ControlProps) {
   return (
     <button
       type="button"
-      disabled={leader === null || playground.failure.value !== null}
+      disabled={leader === null || !canAct(playground)}
       onClick={() => leader !== null && playground.propose(leader.server)}
     >
       Send a command
@@ -100,12 +101,12 @@ export function MoreMenu({
       <button type="button" disabled={!playground.canRedo.value} onClick={() => playground.redo()}>
         Redo
       </button>
-      <button type="button" disabled={isolated.length === 0} onClick={heal}>
+      <button type="button" disabled={isolated.length === 0 || !canAct(playground)} onClick={heal}>
         Connect all
       </button>
       <button
         type="button"
-        disabled={serverCount >= SERVERS.length}
+        disabled={serverCount >= SERVERS.length || pastEventOf(playground) !== null}
         onClick={() => playground.addServer()}
       >
         New server

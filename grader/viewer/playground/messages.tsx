@@ -1,14 +1,24 @@
 /** The messages in flight. The user decides what happens to each. */
+
 import type { SentMessage } from '../../run/in-flight.ts';
 import { keyOf } from '../../run/in-flight.ts';
 import { arrowClass } from '../drawing/labels.ts';
 import { messageTitle } from '../ring/texts.ts';
+import { pastEventOf } from './play-actions.ts';
 import type { PlaygroundState } from './playground-state.ts';
 
 /** The number of messages that are always visible. The newest come first, because they matter most for progress. */
 const SHOWN = 12;
 
 export function Messages({ playground }: { readonly playground: PlaygroundState }) {
+  if (pastEventOf(playground) !== null) {
+    return (
+      <section class="messages" aria-label="Messages">
+        <h2>In flight</h2>
+        <p>You are looking at the past. To choose a message, click “Continue from here”.</p>
+      </section>
+    );
+  }
   const waiting = playground.waiting.value.toReversed();
   const arrived = playground.arrived.value.toReversed();
   return (

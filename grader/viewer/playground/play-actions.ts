@@ -19,8 +19,15 @@ import type { Expected } from '../ring/traffic.ts';
 import type { PlaygroundState } from './playground-state.ts';
 import type { NewStep, TimedMessage } from './protocol.ts';
 
-/** Builds the menus for the cluster after its newest event. After a failure, all items are disabled. */
+/**
+ * Builds the menus for the cluster after its newest event. After a failure, all items are disabled. While the user looks
+ * at the past, a server only offers to continue from there.
+ */
 export function actionsOf(playground: PlaygroundState): RingActions {
+  const past = pastEventOf(playground);
+  if (past !== null) {
+    return { server: () => [{ name: 'Continue from here', run: () => playground.returnTo(past) }] };
+  }
   const cluster = presentOf(playground);
   const unlessFailed = (actions: readonly RingAction[]): readonly RingAction[] =>
     playground.failure.value === null
@@ -43,6 +50,11 @@ export function presentOf({ runView }: PlaygroundState): ClusterAtEvent {
 export function pastEventOf({ runView: { current, selection } }: PlaygroundState): number | null {
   const moment = current.value;
   return moment === null || moment === selection.value.moments.at(-1) ? null : moment.event.n;
+}
+
+/** True if the user can add a step. A step follows the newest event, so that event must be the one on the screen. */
+export function canAct(playground: PlaygroundState): boolean {
+  return playground.failure.value === null && pastEventOf(playground) === null;
 }
 
 /** Lists the messages in flight for the ring, each with its time of arrival and whether the user holds it back. */

@@ -4,8 +4,9 @@ import { leaderOf } from '../drawing/picture.ts';
 import { Cited } from '../paper.tsx';
 import { type ClusterAtEvent, clusterAt } from '../ring/cluster-at.ts';
 import { situationText } from '../ring/texts.ts';
+import { realServersOf } from './clusters.ts';
 import { pastEventOf } from './play-actions.ts';
-import { type PlaygroundState, realServersOf } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 
 export function PlayHeading({
   title,

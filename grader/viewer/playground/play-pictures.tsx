@@ -3,11 +3,10 @@ import { Lanes } from '../drawing/lanes.tsx';
 import { Servers } from '../drawing/servers.tsx';
 import { Step } from '../drawing/step.tsx';
 import { ActionButtons } from '../ring/action-buttons.tsx';
-import type { RingActions } from '../ring/actions.ts';
 import { RING_DETAILS } from '../ring/details.ts';
 import { RingView } from '../ring/ring-view.tsx';
 import { Messages } from './messages.tsx';
-import { actionsOf, pastEventOf, timetableOf } from './play-actions.ts';
+import { actionsOf, timetableOf } from './play-actions.ts';
 import type { PlaygroundState } from './playground-state.ts';
 
 interface PlayPictureProps {
@@ -24,12 +23,7 @@ export function PlayRing({
   beside,
   compact,
 }: PlayPictureProps & { readonly compact: boolean }) {
-  const past = pastEventOf(playground);
   const motion = playground.isRunning.value ? 'clock' : 'steps';
-  const actions: RingActions =
-    past === null
-      ? actionsOf(playground)
-      : { server: () => [{ name: 'Continue from here', run: () => playground.returnTo(past) }] };
   return (
     <div class="play-rings">
       <RingView
@@ -37,7 +31,7 @@ export function PlayRing({
         now={playground.now}
         motion={motion}
         timetable={timetableOf(playground)}
-        actions={actions}
+        actions={actionsOf(playground)}
         shows={compact ? WITHOUT_DISKS : RING_DETAILS}
       />
       {beside !== null && (

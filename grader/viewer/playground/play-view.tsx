@@ -1,16 +1,16 @@
 /** A cluster of the user's own Raft, driven by hand. */
 
-import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { everyFrame } from '../drawing/frames.ts';
 import { Help } from '../drawing/help.tsx';
 import { moveByKey, RUN_KEYS, useKeys } from '../drawing/keys.ts';
-import { type PictureKind, VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
+import { VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
 import { CommandButton, MoreMenu, TimeButton, Timeline, UndoButton } from './controls.tsx';
+import { canAct } from './play-actions.ts';
 import { PlayHeading } from './play-heading.tsx';
 import { PlayLanes, PlayRing } from './play-pictures.tsx';
 import type { PlaygroundState } from './playground-state.ts';
-import type { TimedSchedule } from './protocol.ts';
 import { ReconfigureButton } from './reconfigure.tsx';
 import { changeSpeed, Speed } from './speed.tsx';
 
@@ -20,17 +20,18 @@ interface PlayViewProps {
   readonly playground: PlaygroundState;
   /** Another Raft that gets the same steps. */
   readonly beside: PlaygroundState | null;
-  /** Saves a schedule as a test, and returns what happened. */
-  readonly onSave: ((schedule: TimedSchedule) => Promise<string>) | null;
-  readonly onStories: (() => void) | null;
+  /** The page's own items for the menu "More". */
+  readonly items?: ComponentChildren;
+  /** Stands below the buttons. */
+  readonly notices?: ComponentChildren;
   /** True for a part of another page: no heading, no landmarks, and three buttons. */
   readonly compact?: boolean;
 }
 
 /** Fills its parent. */
 export function PlayView(props: PlayViewProps) {
-  const { title, playground, beside, compact = false } = props;
-  const view = useSignal<PictureKind>('ring');
+  const { title, playground, beside, items, notices, compact = false } = props;
+  const view = playground.pictureKind;
   const help = useRef<HTMLDialogElement>(null);
   const showHelp = (): void => help.current?.showModal();
   useKeys((event) => playByKey(playground, event, showHelp));
@@ -60,9 +61,17 @@ export function PlayView(props: PlayViewProps) {
           <ReconfigureButton playground={playground} />
           {!compact && <UndoButton playground={playground} />}
           <ViewSwitch view={view} />
-          {!compact && <More {...props} onHelp={showHelp} />}
+          {!compact && (
+            <MoreMenu playground={playground}>
+              {items}
+              <button type="button" onClick={showHelp}>
+                Help
+              </button>
+            </MoreMenu>
+          )}
         </div>
         <output>{outputOf(playground)}</output>
+        {notices}
       </Top>
       <Middle class="play-middle">
         {view.value === 'ring' ? (
@@ -85,33 +94,6 @@ export function PlayView(props: PlayViewProps) {
 function outputOf({ isBuilding, isSearching, message }: PlaygroundState): string {
   if (isBuilding.value) return 'Building your code…';
   return isSearching.value ? 'Searching…' : message.value;
-}
-
-function More({ playground, onSave, onStories, onHelp }: PlayViewProps & { onHelp(): void }) {
-  const schedule = playground.schedule.value;
-  return (
-    <MoreMenu playground={playground}>
-      {onSave !== null && (
-        <button
-          type="button"
-          disabled={schedule.steps.length === 0}
-          onClick={async () => {
-            playground.message.value = await onSave(schedule);
-          }}
-        >
-          Save as a test
-        </button>
-      )}
-      {onStories !== null && (
-        <button type="button" onClick={onStories}>
-          Stories
-        </button>
-      )}
-      <button type="button" onClick={onHelp}>
-        Help
-      </button>
-    </MoreMenu>
-  );
 }
 
 const KEYS = [
@@ -137,7 +119,7 @@ function playByKey(
       playground.redo();
       return true;
     case 'p':
-      playground.toggleTime();
+      if (playground.isRunning.value || canAct(playground)) playground.toggleTime();
       return true;
     case '+':
     case '-':

@@ -1,6 +1,9 @@
 /** The playground: a cluster that the user drives by hand, and stories that the user can take over. */
 import { type Signal, signal } from '@preact/signals';
-import { useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { TimedSchedule } from '../../run/timed-schedule.ts';
+import type { ViewFields } from '../address.ts';
+import { useAddress } from '../addressed-view.ts';
 import { PrimerView } from '../primer/primer-view.tsx';
 import { Reading } from '../primer/reading.ts';
 import type { AnyStory } from '../stories/record.ts';
@@ -9,7 +12,8 @@ import { Tour } from '../stories/tour.ts';
 import { TourView } from '../stories/tour-view.tsx';
 import { PlayView } from './play-view.tsx';
 import type { PlaygroundState } from './playground-state.ts';
-import type { TimedSchedule } from './protocol.ts';
+import { RunSharing } from './run-sharing.ts';
+import { OpenDialog, SharingItems, SharingNotices } from './sharing-controls.tsx';
 
 /**
  * The screens of the playground: the cluster (`play`), the list of stories (`choose`), a story that the user watches
@@ -34,6 +38,8 @@ export interface PlaygroundProps {
   readonly playground: PlaygroundState | null;
   /** Another Raft that gets the same steps. */
   readonly beside: Signal<PlaygroundState | null>;
+  /** The run at the start. */
+  readonly run?: TimedSchedule | null;
   /** The screen at the start. By default, the cluster. */
   readonly first?: PlaygroundView;
   loadStories(): Promise<readonly AnyStory[]>;
@@ -45,17 +51,20 @@ export interface PlaygroundProps {
   readonly save: ((schedule: TimedSchedule) => Promise<string>) | null;
 }
 
-export function Playground({
-  title,
-  playground,
-  beside,
-  first = { does: 'play' },
-  loadStories,
-  openStory,
-  openLab,
-  save,
-}: PlaygroundProps) {
+export function Playground(props: PlaygroundProps) {
+  const { playground, first = { does: 'play' }, loadStories, openStory, openLab } = props;
   const view = useRef(signal(first)).current;
+  const sharing = useMemo(() => playground && new RunSharing(playground), [playground]);
+  useAddress({
+    fields: () => ({ ...sharing?.fields(), ...fieldsOf(view.value) }),
+    async restore(fields) {
+      sharing?.restore(fields);
+      view.value = (await viewAt(fields, props)) ?? first;
+    },
+  });
+  useLayoutEffect(() => {
+    if (props.run) sharing?.open(props.run);
+  }, []);
   const choose = async (): Promise<void> => {
     view.value = { does: 'choose', stories: await loadStories() };
   };
@@ -68,15 +77,9 @@ export function Playground({
   const { value } = view;
   switch (value.does) {
     case 'play':
-      if (playground === null) return null;
+      if (playground === null || sharing === null) return null;
       return (
-        <PlayView
-          title={title}
-          playground={playground}
-          beside={beside.value}
-          onSave={save}
-          onStories={choose}
-        />
+        <ClusterScreen {...props} playground={playground} sharing={sharing} onStories={choose} />
       );
     case 'choose':
       return (
@@ -112,4 +115,78 @@ export function Playground({
         />
       );
   }
+}
+
+/** The fields of the address. `screen` is `cluster`, `stories` or the id of a story. */
+function fieldsOf(view: PlaygroundView): ViewFields {
+  switch (view.does) {
+    case 'play':
+      return { screen: 'cluster' };
+    case 'choose':
+      return { screen: 'stories' };
+    case 'guide':
+      return { screen: view.reading.primer.id, ...view.reading.fields() };
+    case 'tell':
+      return { screen: view.tour.story.id, ...view.tour.fields() };
+  }
+}
+
+/** The screen that an address describes; `null` if this page has no such screen. */
+async function viewAt(
+  fields: ViewFields,
+  { playground, loadStories }: PlaygroundProps,
+): Promise<PlaygroundView | null> {
+  const { screen } = fields;
+  if (screen === 'cluster') return playground && { does: 'play' };
+  const stories = await loadStories();
+  if (screen === 'stories') return { does: 'choose', stories };
+  const story = stories.find(({ id }) => id === screen);
+  const view = story === undefined ? null : viewOfStory(story);
+  if (view?.does === 'guide') view.reading.restore(fields);
+  if (view?.does === 'tell') view.tour.restore(fields);
+  return view;
+}
+
+interface ClusterScreenProps extends PlaygroundProps {
+  readonly playground: PlaygroundState;
+  readonly sharing: RunSharing;
+  onStories(): void;
+}
+
+function ClusterScreen({
+  title,
+  playground,
+  beside,
+  sharing,
+  save,
+  onStories,
+}: ClusterScreenProps) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const schedule = playground.schedule.value;
+  const items = (
+    <>
+      <SharingItems playground={playground} sharing={sharing} dialog={dialog} />
+      {save !== null && (
+        <button
+          type="button"
+          disabled={schedule.steps.length === 0}
+          onClick={async () => {
+            playground.message.value = await save(schedule);
+          }}
+        >
+          Save as a test
+        </button>
+      )}
+      <button type="button" class="begins-group" onClick={onStories}>
+        Stories
+      </button>
+    </>
+  );
+  const notices = <SharingNotices playground={playground} sharing={sharing} />;
+  return (
+    <>
+      <PlayView {...{ title, playground, items, notices }} beside={beside.value} />
+      <OpenDialog sharing={sharing} dialog={dialog} />
+    </>
+  );
 }

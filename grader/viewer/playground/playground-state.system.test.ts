@@ -5,34 +5,17 @@ import type { MessageOrigin, ScheduleStep } from '../../run/schedule.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { requestTo } from '../../trace/administrator.ts';
 import { isStored } from '../../trace/disks.ts';
+import { scheduleFor } from './clusters.ts';
 import { actionsOf, presentOf, timetableOf } from './play-actions.ts';
-import { PlaygroundState, scheduleFor } from './playground-state.ts';
+import { playgroundOn } from './playground.test-helper.ts';
+import { PlaygroundState } from './playground-state.ts';
 import type { PlayRequest } from './protocol.ts';
-import { TimedPlayer } from './timed-player.ts';
 
 const reference = await judgedReference();
 
-/** A playground whose runner answers at once, with the reference. */
-function newPlayground(): PlaygroundState {
-  let player: TimedPlayer | null = null;
-  const send = (request: PlayRequest): void => {
-    if (request.does === 'play') {
-      const { steps, ...run } = request.schedule;
-      player = new TimedPlayer(run, reference);
-      for (const step of steps) player.take(step);
-    }
-    if (request.does === 'take') for (const step of request.steps) player?.take(step);
-    if (request.does === 'pass') player?.pass(request.ms, request.held);
-    if (player !== null) playground.receive(player.report());
-  };
-  const playground = new PlaygroundState({ send, restart() {} });
-  playground.load({ name: '', code: '', sourceMap: '', insertions: [] });
-  return playground;
-}
-
 /** A cluster with a leader, a log, and messages in flight. */
 function busyPlayground(): PlaygroundState {
-  const playground = newPlayground();
+  const playground = playgroundOn(reference);
   run(playground, 500);
   const leader = leaderIn(playground);
   for (const command of ['a', 'b']) {
@@ -94,7 +77,7 @@ function run(playground: PlaygroundState, ms: number): void {
 describe('the playground', () => {
   let playground: PlaygroundState;
   beforeEach(() => {
-    playground = newPlayground();
+    playground = playgroundOn(reference);
   });
 
   it('offers old messages of each type again, after many heartbeats and commands', () => {
@@ -229,8 +212,8 @@ describe('the playground', () => {
     playground.returnTo(5);
     stop();
     expect(playground.schedule.value.steps).toHaveLength(2);
-    // The schedule at the start, without the steps, and with the same steps played again.
-    expect(changes).toBe(3);
+    // The schedule at the start, and without the steps.
+    expect(changes).toBe(2);
   });
 
   it('plays many steps in one frame if time is fast', () => {
@@ -259,7 +242,7 @@ it('proposes another command with each click, also before the worker has respond
 
 describe('the administrator', () => {
   function asked(): PlaygroundState {
-    const playground = newPlayground();
+    const playground = playgroundOn(reference);
     playground.open(scheduleFor(1, true));
     playground.addServer();
     run(playground, 400);

@@ -11,16 +11,17 @@
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import type { SentMessage } from '../../run/in-flight.ts';
+import { keyOf, type SentMessage } from '../../run/in-flight.ts';
 import { FEATURES, type Feature } from '../../run/lab.ts';
-import type { Schedule } from '../../run/schedule.ts';
+import type { TimedSchedule, TimedStep } from '../../run/timed-schedule.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
-import { withAdministrator } from '../../trace/administrator.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { canonical } from '../../trace/json.ts';
 import { countWhile, type FailedMoment, pictureOf } from '../drawing/picture.ts';
 import { RunView } from '../drawing/run-view.ts';
 import { withoutStarts } from '../drawing/views.ts';
+import type { PictureKind } from '../ring/view-switch.tsx';
+import { realServersOf, SERVERS, scheduleFor } from './clusters.ts';
+import { changesBetween, changesText } from './code-changes.ts';
 import type {
   NewStep,
   PlayedSteps,
@@ -28,9 +29,8 @@ import type {
   PlayRequest,
   PlayResponse,
   TimedMessage,
-  TimedSchedule,
-  TimedStep,
 } from './protocol.ts';
+import { RUN_STEPS_MAX } from './protocol.ts';
 
 /** Runs the servers: a Web Worker, which can be terminated. */
 export interface ServerRunner {
@@ -56,13 +56,18 @@ interface PlaygroundChange {
 /** A step or a change that can be redone. */
 type Undone = TimedStep | (PlaygroundChange & { readonly after: Situation });
 
-export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
-
 /** Caps the time between two frames, in milliseconds. A background tab may get no frames for hours. */
 const FRAME_MAX = 250;
+/** The steps that remain for the user's clicks when time stops for good. */
+const STEPS_SPARE = 1_000;
 
 export class PlaygroundState {
   readonly schedule = signal<TimedSchedule>(scheduleFor(3));
+  /** The schedule that {@link open} got, until the user changes the run. */
+  readonly opened = signal<TimedSchedule | null>(null);
+  /** True while the worker plays the schedule from the start. The events are then still those of the earlier one. */
+  readonly isReplaying = signal(false);
+  readonly pictureKind = signal<PictureKind>('ring');
   readonly events = signal<readonly TraceEvent[]>([]);
   /** The messages that have not arrived yet. */
   readonly waiting = signal<readonly TimedMessage[]>([]);
@@ -111,23 +116,24 @@ export class PlaygroundState {
   readonly isRunning = signal(false);
   /** Virtual milliseconds per real millisecond. At 0.04, an election timeout of 200 ms takes 5 s. */
   readonly speed = signal(0.04);
+  /** The current virtual time in milliseconds. */
+  readonly clock = signal(0);
   /** The virtual time of the selected event, in milliseconds. At the last event, it is the current time. */
   readonly now: ReadonlySignal<number> = computed(() => {
     const { event } = this.runView.current.value ?? {};
-    return event === undefined || event === this.events.value.at(-1) ? this.#now.value : event.at;
+    return event === undefined || event === this.events.value.at(-1) ? this.clock.value : event.at;
   });
   readonly canUndo = computed(
     () => this.schedule.value.steps.length > 0 || this.#changes.value.length > 0,
   );
   readonly canRedo = computed(() => this.#undone.value.length > 0);
+  /** The total number of events at the start, and after each step. */
+  eventCounts: readonly number[] = [];
   readonly #runner: ServerRunner;
-  readonly #now = signal(0);
   /** The undo stack of the actions that are not steps. Steps need no stack, because the schedule lists them. */
   readonly #changes = signal<readonly PlaygroundChange[]>([]);
   /** The redo stack. */
   readonly #undone = signal<readonly Undone[]>([]);
-  /** For each step, the total number of events once it has been taken. */
-  #eventCounts: readonly number[] = [];
   /** The events before the code changed, to be compared with the new ones. */
   #oldEvents: readonly TraceEvent[] | null = null;
   /** The number of searches so far, which is also the seed of the last one. */
@@ -159,9 +165,18 @@ export class PlaygroundState {
   }
 
   /** Starts again with another schedule. */
-  open(schedule: Schedule): void {
+  open(opened: TimedSchedule): void {
+    const { shown, ...schedule } = opened;
     this.#proposals = 0;
-    this.#change({ schedule, held: new Set() }, 0);
+    this.#oldEvents = null;
+    this.#recordForUndo(0);
+    this.#setAndReplay({ schedule, held: new Set(shown?.held?.map(keyOf)) }, opened);
+  }
+
+  /** Shows an event of a step, by default its last one. Both count from 1. */
+  showStep(step: number, event = Number.POSITIVE_INFINITY): void {
+    const [before = 0, after = before] = [this.eventCounts[step - 1], this.eventCounts[step]];
+    this.runView.showEvent(Math.min(before + event, after));
   }
 
   /** Starts a server that belongs to no configuration yet, and plays the same steps again. */
@@ -169,7 +184,8 @@ export class PlaygroundState {
     const { value } = this.schedule;
     const added = SERVERS.filter((server) => !value.servers.includes(server)).slice(0, 1);
     const schedule = { ...value, servers: [...realServersOf(value), ...added, ...value.puppets] };
-    this.#change({ schedule, held: this.held.value }, value.steps.length);
+    this.#recordForUndo(value.steps.length);
+    this.#setAndReplay({ schedule, held: this.held.value });
   }
 
   /**
@@ -201,18 +217,20 @@ export class PlaygroundState {
   /** Undoes the last action, and stops time. */
   undo(): void {
     this.isRunning.value = false;
-    this.#undoOne();
-    this.#replay();
+    batch(() => {
+      this.#undoOne();
+      this.#replay();
+    });
   }
 
   /** Undoes all steps after event `n`. */
   returnTo(n: number): void {
     this.isRunning.value = false;
-    const stepsToKeep = countWhile(this.#eventCounts, (end) => end < n) + 1;
+    const stepsToKeep = countWhile(this.eventCounts, (count) => count < n);
     batch(() => {
       while (this.schedule.value.steps.length > stepsToKeep) this.#undoOne();
+      this.#replay();
     });
-    this.#replay();
   }
 
   redo(): void {
@@ -253,6 +271,12 @@ export class PlaygroundState {
    */
   pass(ms: number): void {
     if (!this.isRunning.value || this.#isSuspended || this.failure.value !== null) return;
+    if (this.schedule.value.steps.length >= RUN_STEPS_MAX - STEPS_SPARE) {
+      this.isRunning.value = false;
+      this.message.value =
+        'The run is too long to go on. Continue from an earlier event, or start again.';
+      return;
+    }
     this.#passed += Math.min(ms, FRAME_MAX) * this.speed.value;
     if (this.#pending.length > 0) return;
     this.#send({ does: 'pass', ms: this.#passed, held: this.held.value });
@@ -286,35 +310,31 @@ export class PlaygroundState {
   }
 
   /** Stores the steps and events that the worker has played. They replace the run if `fromStart`, or else extend it. */
-  #storePlayed({
-    fromStart,
-    steps,
-    events,
-    ends,
-    now,
-    waiting,
-    arrived,
-    failure,
-  }: PlayedSteps): void {
+  #storePlayed(played: PlayedSteps): void {
+    const { fromStart, eventsAtStart, steps, events, ends, now, failure } = played;
     const request = this.#pending.shift();
     // A replay from the start is under way, and its response will replace this one.
     if (this.#pending.includes('play')) return;
     batch(() => {
-      this.#now.value = now;
+      this.clock.value = now;
       if (!fromStart && steps.length === 0) return;
       // Time has added steps, so the undone ones cannot be redone.
       if (request === 'pass') this.#undone.value = [];
-      this.#eventCounts = fromStart ? ends : [...this.#eventCounts, ...ends];
+      if (!fromStart) this.opened.value = null;
+      this.isReplaying.value = false;
+      this.eventCounts = [...(fromStart ? [eventsAtStart] : this.eventCounts), ...ends];
       const { value } = this.schedule;
       this.schedule.value = { ...value, steps: fromStart ? steps : [...value.steps, ...steps] };
       this.events.value = fromStart ? events : [...this.events.value, ...events];
       this.failure.value = failure;
       if (failure !== null) this.isRunning.value = false;
-      this.waiting.value = waiting;
-      this.arrived.value = arrived;
+      this.waiting.value = played.waiting;
+      this.arrived.value = played.arrived;
       if (fromStart) this.changed.value = changesBetween(this.#oldEvents, events);
       if (this.#oldEvents !== null) this.message.value = changesText(this.changed.value.size);
       this.#oldEvents = null;
+      const past = this.opened.value?.shown?.past;
+      if (past !== undefined) this.showStep(past.step, past.event);
     });
   }
 
@@ -323,6 +343,7 @@ export class PlaygroundState {
     const { schedule, held } = this.#situation;
     const { steps } = schedule;
     const last = steps.at(-1);
+    this.opened.value = null;
     const change = this.#changes.value.at(-1);
     if (change?.steps === steps.length) {
       this.#changes.value = this.#changes.value.slice(0, -1);
@@ -339,28 +360,24 @@ export class PlaygroundState {
     return { schedule: this.schedule.value, held: this.held.value };
   }
 
-  /** Makes a change that can be undone. `steps` is the length of the schedule after it. */
-  #change(after: Situation, steps: number): void {
-    this.#recordForUndo(steps);
-    this.#setAndReplay(after);
-  }
-
   /** Remembers the present situation, so that a change can be undone. `steps` is the schedule's length after it. */
   #recordForUndo(steps: number): void {
     this.#changes.value = [...this.#changes.value, { before: this.#situation, steps }];
     this.#undone.value = [];
   }
 
-  #setAndReplay({ schedule, held }: Situation): void {
+  #setAndReplay({ schedule, held }: Situation, opened: TimedSchedule | null = null): void {
     batch(() => {
       this.schedule.value = schedule;
       this.held.value = held;
+      this.opened.value = opened;
+      this.#replay();
     });
-    this.#replay();
   }
 
   #replay(): void {
-    this.#send({ does: 'play', schedule: this.schedule.value });
+    this.isReplaying.value = true;
+    this.#send({ does: 'play', schedule: this.opened.value ?? this.schedule.value });
   }
 
   #send(request: PlayRequest): void {
@@ -369,41 +386,8 @@ export class PlaygroundState {
   }
 }
 
-/** An empty schedule for servers s1, s2 and so on. */
-export function scheduleFor(count: number, isExtended = false): Schedule {
-  const servers = SERVERS.slice(0, count);
-  const run = {
-    scenario: 'playground',
-    seed: 1,
-    attempt: 1,
-    servers,
-    puppets: [],
-    initial: servers,
-  };
-  return { ...(isExtended ? withAdministrator(run) : run), steps: [] };
-}
-
-export function realServersOf({ servers, puppets }: Schedule): readonly ServerId[] {
-  return servers.filter((server) => !puppets.includes(server));
-}
-
 /** Removes an item from a set, or adds it if it is not there. */
 function toggle(set: Set<string>, item: string): void {
   if (set.has(item)) set.delete(item);
   else set.add(item);
-}
-
-function changesText(count: number): string {
-  if (count === 0) return 'The new code behaves the same.';
-  return `The new code behaves differently at ${count === 1 ? 'one event' : `${count} events`}.`;
-}
-
-/** The events of the new run that differ from those of the old one. */
-function changesBetween(
-  old: readonly TraceEvent[] | null,
-  events: readonly TraceEvent[],
-): ReadonlySet<number> {
-  if (old === null) return new Set();
-  const changed = events.filter((event, at) => canonical(event) !== canonical(old[at] ?? null));
-  return new Set(changed.map(({ n }) => n));
 }

@@ -113,7 +113,7 @@ withBrowser('the playground', () => {
       const code = readFileSync(file, 'utf8');
       expect(code).toContain(OWN_TERM);
       writeFileSync(file, code.replace(OWN_TERM, 'true'));
-      await page.reload();
+      await page.goto(addressOf(server));
       await disc('s1: follower, term 0');
       await more('Find a way to break it');
       await page.getByText(/^This breaks a rule: /).waitFor();
@@ -126,7 +126,7 @@ withBrowser('the playground', () => {
 
     it('commits a command of the client, and animates the message that carries it', async () => {
       await page.emulateMedia({ reducedMotion: 'no-preference' });
-      await page.reload();
+      await page.goto(addressOf(server));
       await elect();
       await choose('s1 → s2 heartbeat', 'Deliver');
       await choose('s2 → s1 match 0', 'Deliver');
@@ -159,7 +159,7 @@ withBrowser('the playground', () => {
     });
 
     it('lets time run at any speed, and steps back', async () => {
-      await page.reload();
+      await page.goto(addressOf(server));
       await disc('s1: follower, term 0');
       const speed = page.getByRole('slider', { name: 'Speed' });
       await speed.press('End');
@@ -203,7 +203,7 @@ withBrowser('the playground', () => {
 
     it('transfers the leadership of the extended Raft, and changes its voters by keys', async () => {
       await page.setViewportSize({ width: 390, height: 800 });
-      await page.reload();
+      await page.goto(addressOf(server));
       await more('Start again with the extended Raft');
       const runUntil = async (name: RegExp) => {
         await click('Let time run');

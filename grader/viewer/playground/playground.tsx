@@ -1,11 +1,12 @@
 /** The page of `raft-lab play`: the playground with the user's own Raft. */
 import { signal } from '@preact/signals';
 import { render } from 'preact';
+import { type TimedSchedule, withoutTimes } from '../../run/timed-schedule.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
+import { readAddress } from '../address.ts';
 import type { AnyStory } from '../stories/record.ts';
 import { Playground } from './playground-app.tsx';
 import type { PlaygroundState } from './playground-state.ts';
-import type { TimedSchedule } from './protocol.ts';
 import { newPlayground } from './worker-runner.ts';
 
 /** The built submission, or the reason why the build failed. */
@@ -24,8 +25,8 @@ async function loadStories(): Promise<readonly AnyStory[]> {
 
 /** Saves the steps as a test, without their times. */
 async function save(played: TimedSchedule): Promise<string> {
-  const schedule = { ...played, steps: played.steps.map(({ at: _, ...step }) => step) };
-  const response = await fetch('/schedules', { method: 'POST', body: JSON.stringify(schedule) });
+  const body = JSON.stringify(withoutTimes(played));
+  const response = await fetch('/schedules', { method: 'POST', body });
   return response.text();
 }
 
@@ -73,6 +74,12 @@ async function loadOther(): Promise<void> {
   beside.value = other;
 }
 
+/** Fetches the run that the command line has named. Once the address has a run, that one counts. */
+async function loadRun(): Promise<TimedSchedule | null> {
+  return readAddress().fields['run'] === undefined ? (await fetch('/run')).json() : null;
+}
+
+const run = await loadRun();
 new EventSource('/changes').onmessage = loadCode;
 void loadCode();
 void loadOther();
@@ -81,6 +88,7 @@ render(
     title="Your Raft, step by step"
     playground={playground}
     beside={beside}
+    run={run}
     loadStories={loadStories}
     save={save}
   />,

@@ -4,9 +4,13 @@ import type { Rule } from '../../checkers/property.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import type { Feature } from '../../run/lab.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
+import type { TimedSchedule, TimedStep } from '../../run/timed-schedule.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 import type { TraceEvent } from '../../trace/event.ts';
+
+/** The most steps of a run that the playground opens. Time stops before that, so each download opens again. */
+export const RUN_STEPS_MAX = 50_000;
 
 /** A step without its id, which the worker assigns. The condition applies `Omit` to each kind of step separately. */
 export type NewStep = ScheduleStep extends infer Step
@@ -14,13 +18,6 @@ export type NewStep = ScheduleStep extends infer Step
     ? Omit<Step, 'id'>
     : never
   : never;
-
-/** A step with its virtual time in milliseconds. Without a time, the step follows shortly after the one before. */
-export type TimedStep = ScheduleStep & { readonly at?: number };
-
-export interface TimedSchedule extends Schedule {
-  readonly steps: readonly TimedStep[];
-}
 
 /** A message on its way, with the virtual time of its arrival in milliseconds. */
 export type TimedMessage = SentMessage & { readonly at: number };
@@ -60,6 +57,8 @@ export interface PlayedSteps {
   readonly does: 'played';
   /** True if `events` starts at the beginning of the run. Otherwise it continues the previous response. */
   readonly fromStart: boolean;
+  /** The number of events before the first step of the run. */
+  readonly eventsAtStart: number;
   readonly steps: readonly TimedStep[];
   readonly events: readonly TraceEvent[];
   /** For each of these steps, the total number of events once it has been taken. */

@@ -7,8 +7,9 @@ import { hasAdministrator, requestTo } from '../../trace/administrator.ts';
 import { emptyDisk, lastIndex } from '../../trace/log.ts';
 import { votersOf } from '../../trace/voters.ts';
 import { leaderOf } from '../drawing/picture.ts';
-import { presentOf } from './play-actions.ts';
-import { type PlaygroundState, realServersOf } from './playground-state.ts';
+import { realServersOf } from './clusters.ts';
+import { canAct, presentOf } from './play-actions.ts';
+import type { PlaygroundState } from './playground-state.ts';
 
 const STANDINGS = ['voter', 'learner', 'outside'] as const;
 type ServerStanding = (typeof STANDINGS)[number];
@@ -16,7 +17,7 @@ type ServerStanding = (typeof STANDINGS)[number];
 export function ReconfigureButton({ playground }: { readonly playground: PlaygroundState }) {
   /** The leader at the time when the dialog opened; `null` while it is closed. */
   const askedLeader = useSignal<ServerId | null>(null);
-  const { schedule, extensions, failure } = playground;
+  const { schedule, extensions } = playground;
   if (!hasAdministrator(schedule.value) || !extensions.value.includes('joint')) return null;
   const leader = leaderOf(presentOf(playground).servers)?.server ?? null;
   const ask = (server: ServerId | null): void => {
@@ -26,7 +27,7 @@ export function ReconfigureButton({ playground }: { readonly playground: Playgro
     <>
       <button
         type="button"
-        disabled={leader === null || failure.value !== null}
+        disabled={leader === null || !canAct(playground)}
         onClick={() => ask(leader)}
       >
         Reconfigure

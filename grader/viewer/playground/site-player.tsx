@@ -1,19 +1,20 @@
 /**
  * The script of the site's playground, which runs the reference Raft. The fragment of its address chooses what it
  * shows: a story (`play.html#figure-8`), the small cluster that the home page embeds (`#home`), or else the whole
- * playground.
+ * playground. The site shows it in the frames of other pages, which have the navigation.
  */
-import { effect, signal } from '@preact/signals';
+
+import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { Schedule } from '../../run/schedule.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import { readAddress } from '../address.ts';
+import { keepInAddress } from '../addressed-view.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import type { RecordedPrimer } from '../primer/primer.ts';
 import { PrimerView } from '../primer/primer-view.tsx';
 import { Reading } from '../primer/reading.ts';
-import type { AnyStory } from '../stories/record.ts';
 import { PlayView } from './play-view.tsx';
-import { Playground, type PlaygroundView, viewOfStory } from './playground-app.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import { newPlayground } from './worker-runner.ts';
 
@@ -32,55 +33,28 @@ const TITLE = 'A Raft cluster';
 const EVENTS_ALONE = 400;
 
 const { code, opening, primers }: SitePlay = await (await fetch('assets/play.json')).json();
-/** The fragment of the address, without its `#`. */
-const fragment = location.hash.slice(1);
-/** True if the page is in an iframe of the site. */
-const isFramed = self !== top;
-
-async function loadStories(): Promise<readonly AnyStory[]> {
-  return (await fetch('assets/stories.json')).json();
-}
+const { name } = readAddress();
 
 async function app(): Promise<VNode> {
-  const primer = primers.find(({ id }) => id === fragment);
-  if (primer !== undefined) return <PrimerView reading={new Reading(primer)} exits={[]} />;
+  const primer = primers.find(({ id }) => id === name);
+  if (primer !== undefined) {
+    const reading = new Reading(primer);
+    keepInAddress(reading);
+    return <PrimerView reading={reading} exits={[]} />;
+  }
   const playground = code === null ? null : newPlayground('assets/worker.js');
   if (code !== null) playground?.load(code);
-  if (fragment === 'home' && playground !== null) {
+  if (name === 'home' && playground !== null) {
     start(playground);
-    const absent = { beside: null, onSave: null, onStories: null };
     return (
       <main class="home-cluster" aria-label={TITLE}>
-        <PlayView title={TITLE} playground={playground} compact {...absent} />
+        <PlayView title={TITLE} playground={playground} compact beside={null} />
       </main>
     );
   }
-  return (
-    <Playground
-      title={TITLE}
-      playground={playground}
-      beside={signal(null)}
-      first={await firstView(playground)}
-      loadStories={loadStories}
-      openStory={isFramed ? ({ id }) => top?.location.assign(pageOf(id)) : undefined}
-      openLab={() => top?.location.assign(new URL('lab.html', location.href))}
-      save={null}
-    />
-  );
-}
-
-function pageOf(id: string): URL {
-  return new URL(`stories/${id}.html`, location.href);
-}
-
-/** Shows the story that the URL names. Otherwise runs the cluster, or lists the stories if there is no Raft. */
-async function firstView(playground: PlaygroundState | null): Promise<PlaygroundView> {
-  const stories = await loadStories();
-  const story = stories.find(({ id }) => id === fragment);
-  if (story !== undefined) return viewOfStory(story);
-  if (playground === null) return { does: 'choose', stories };
-  start(playground);
-  return { does: 'play' };
+  // The home page does not load this part.
+  const { sitePlayground } = await import('./site-playground.tsx');
+  return sitePlayground({ title: TITLE, playground, start });
 }
 
 function start(playground: PlaygroundState): void {
@@ -106,5 +80,5 @@ function pauseWhenUnattended(playground: PlaygroundState): void {
   });
 }
 
-document.body.classList.toggle('framed', isFramed);
+document.body.classList.toggle('framed', self !== top);
 render(await app(), document.getElementById('app') as HTMLElement);

@@ -4,6 +4,8 @@ import type { PlayRequest, PlayResponse } from './protocol.ts';
 
 /** The request timeout, in milliseconds. A slower worker is assumed to be stuck or running out of memory. */
 const RESPONSE_MAX = 10_000;
+/** The additional time for each step of a replay. */
+const STEP_MAX = 1;
 /** The error of a script that does not load has no message. */
 const NO_WORKER = 'The servers cannot start. Reload the page.';
 
@@ -30,7 +32,8 @@ export class WorkerRunner implements ServerRunner {
   onResponse: (response: PlayResponse) => void = () => {};
   readonly #source: WorkerSource;
   #worker: PlayWorker | null = null;
-  #unanswered = 0;
+  /** The timeouts of the requests that have no response yet, oldest first. */
+  #unanswered: readonly number[] = [];
   #watchdog: ReturnType<typeof setTimeout> | undefined;
 
   constructor(source: WorkerSource) {
@@ -42,7 +45,7 @@ export class WorkerRunner implements ServerRunner {
     this.#worker = typeof this.#source === 'string' ? new Worker(this.#source) : this.#source();
     this.#worker.onmessage = ({ data }: MessageEvent<PlayResponse>) => {
       // If the code cannot run, the requests that are left may never get a response.
-      this.#unanswered = data.does === 'refused' ? 0 : Math.max(0, this.#unanswered - 1);
+      this.#unanswered = data.does === 'refused' ? [] : this.#unanswered.slice(1);
       this.#watch();
       this.onResponse(data);
     };
@@ -53,17 +56,19 @@ export class WorkerRunner implements ServerRunner {
     // There is no worker during the first build.
     if (this.#worker === null) return;
     this.#worker.postMessage(request);
-    this.#unanswered += 1;
+    const steps = request.does === 'play' ? request.schedule.steps.length : 0;
+    this.#unanswered = [...this.#unanswered, RESPONSE_MAX + STEP_MAX * steps];
     this.#watch();
   }
 
   /** Restarts the timeout for the next response. */
   #watch(): void {
     clearTimeout(this.#watchdog);
-    if (this.#unanswered === 0) return;
+    const [timeout] = this.#unanswered;
+    if (timeout === undefined) return;
     this.#watchdog = setTimeout(() => {
       this.#refuse('A handler does not return. Fix it and save the file.');
-    }, RESPONSE_MAX);
+    }, timeout);
   }
 
   #refuse(problem: string): void {
@@ -75,6 +80,6 @@ export class WorkerRunner implements ServerRunner {
     clearTimeout(this.#watchdog);
     this.#worker?.terminate();
     this.#worker = null;
-    this.#unanswered = 0;
+    this.#unanswered = [];
   }
 }

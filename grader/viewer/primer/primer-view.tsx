@@ -150,5 +150,5 @@ function repliesOf(reading: Reading, exits: PrimerProps['exits']): readonly Ring
     return answers.map((name) => ({ name, run: () => reading.answer(name) }));
   }
   if (!reading.isOver) return [{ name: 'Next', run: () => reading.next() }];
-  return exits.length > 0 ? exits : [{ name: 'Again', run: () => reading.open(0) }];
+  return exits.length > 0 ? exits : [{ name: 'Again', run: () => reading.restart() }];
 }

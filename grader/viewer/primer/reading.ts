@@ -9,6 +9,8 @@ import { batch, computed, signal } from '@preact/signals';
 import { sum } from '../../base/sum.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readRecording } from '../../trace/lines.ts';
+import { parseIndex, type ViewFields } from '../address.ts';
+import type { AddressedView } from '../addressed-view.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import { pictureOf } from '../drawing/picture.ts';
 import { RunView } from '../drawing/run-view.ts';
@@ -34,7 +36,7 @@ const PROMPT = 150;
 /** Real milliseconds per virtual millisecond while only timers run. */
 const IDLE = 12;
 
-export class Reading {
+export class Reading implements AddressedView {
   readonly primer: RecordedPrimer;
   readonly runView: RunView;
   /** The current chapter and its current scene, from 0. */
@@ -42,15 +44,23 @@ export class Reading {
   readonly place = signal(0);
   /** The virtual time in milliseconds. */
   readonly now = signal(0);
-  /** The reader's answer to the last question. */
-  readonly guess = signal<string | null>(null);
+  /** The reader's answer to the question of the previous scene. */
+  readonly guess = computed((): string | null => {
+    const question = this.place.value - 1;
+    const answer = this.#choices.value[choiceKey(this.chapter.value, question)];
+    const { answers = [] } = this.scenes[question] ?? {};
+    return answers[parseIndex(answer, answers.length) ?? -1] ?? null;
+  });
   readonly scene = computed(() => this.#branch.value.scenes[this.place.value] as PrimerScene);
   /** The length of the longest log in the chapter. */
   readonly longest = computed(() => longestLog(this.#picture.value));
-  readonly #branch = computed(() => this.#branches[this.#chosen.value] as PrimerBranch);
+  readonly #branch = computed(() => {
+    const chosen = this.#choices.value[choiceKey(this.chapter.value)];
+    return this.#branches[parseIndex(chosen, this.#branches.length) ?? 0] as PrimerBranch;
+  });
   readonly #picture = computed(() => pictureOf(readRecording(this.#branch.value.trace)));
-  /** The index of the branch. */
-  readonly #chosen = signal(0);
+  /** The numbers of the reader's branches and answers in all chapters, from 1. See {@link choiceKey}. */
+  readonly #choices = signal<ViewFields>({});
   /** The number of events on the screen. */
   readonly #shown = signal(0);
   readonly #isStill: boolean;
@@ -114,8 +124,15 @@ export class Reading {
   open(chapter: number): void {
     batch(() => {
       this.chapter.value = chapter;
-      this.#chosen.value = 0;
       this.#begin(0);
+    });
+  }
+
+  /** Goes to the first scene, and forgets the reader's choices. */
+  restart(): void {
+    batch(() => {
+      this.#choices.value = {};
+      this.open(0);
     });
   }
 
@@ -158,7 +175,6 @@ export class Reading {
         this.open(this.chapter.value - 1);
         this.place.value = this.scenes.length - 1;
       }
-      this.guess.value = null;
       this.#show(this.scene.value.events);
     });
   }
@@ -171,7 +187,7 @@ export class Reading {
     );
     if (branch === undefined) return;
     batch(() => {
-      this.#chosen.value = this.#branches.indexOf(branch);
+      this.#choose(choiceKey(this.chapter.value), this.#branches.indexOf(branch));
       this.#begin(place + 1);
     });
   }
@@ -179,9 +195,35 @@ export class Reading {
   /** Notes the answer to a question, and begins the scene that shows the outcome. */
   answer(guess: string | null): void {
     batch(() => {
+      const index = this.scene.value.answers?.indexOf(guess ?? '') ?? -1;
+      this.#choose(choiceKey(this.chapter.value, this.place.value), index);
       this.#begin(this.place.value + 1);
-      this.guess.value = guess;
     });
+  }
+
+  /** The place and the choices, such as `chapter=4&scene=2&choices=3-3_4.3-1`. */
+  fields(): ViewFields {
+    const choices = Object.entries(this.#choices.value).flatMap(([key, number]) =>
+      number === undefined ? [] : `${key}-${number}`,
+    );
+    const [chapter, scene] = [`${this.chapter.value + 1}`, `${this.place.value + 1}`];
+    return { chapter, scene, choices: choices.join('_') || undefined };
+  }
+
+  /** Shows the end of the scene that {@link fields} has described. */
+  restore({ chapter, scene, choices = '' }: ViewFields): void {
+    const pairs = [...choices.matchAll(/([\d.]+)-(\d+)/g)].map(([, key, number]) => [key, number]);
+    batch(() => {
+      this.#choices.value = Object.fromEntries(pairs);
+      this.open(parseIndex(chapter, this.primer.chapters.length) ?? 0);
+      this.place.value = parseIndex(scene, this.scenes.length) ?? 0;
+      this.#show(this.scene.value.events);
+    });
+  }
+
+  /** Notes a choice by its index. An index of -1 removes it. */
+  #choose(key: string, index: number): void {
+    this.#choices.value = { ...this.#choices.value, [key]: index < 0 ? undefined : `${index + 1}` };
   }
 
   get #branches(): readonly PrimerBranch[] {
@@ -200,7 +242,6 @@ export class Reading {
   #begin(place: number): void {
     batch(() => {
       this.place.value = place;
-      this.guess.value = null;
       const { textAt, events } = this.scene.value;
       // The first scene starts at its text: the reader does not see the steps that set up the chapter.
       const start = this.scenes[place - 1]?.events ?? textAt;
@@ -218,6 +259,11 @@ export class Reading {
   #eventAt(index: number): TraceEvent {
     return this.#picture.value.moments[index]?.event as TraceEvent;
   }
+}
+
+/** Names the branch of a chapter, such as `3`, or the answer to the question in one of its scenes, such as `4.3`. */
+function choiceKey(chapter: number, place?: number): string {
+  return place === undefined ? `${chapter + 1}` : `${chapter + 1}.${place + 1}`;
 }
 
 /**

@@ -1,6 +1,8 @@
 /** The page of a run that is too long to draw. It has the events of the report, each with its code. */
+
 import { useSignal } from '@preact/signals';
 import { eventsOfRows } from '../../run/report/key-steps.ts';
+import { useAddress } from '../addressed-view.ts';
 import type { FlightData } from './flight.ts';
 import { FlightFrame } from './flight-frame.tsx';
 
@@ -8,6 +10,12 @@ export function LongRun({ about }: Pick<FlightData, 'about'>) {
   const { faulty, report } = about;
   const steps = eventsOfRows(report?.keySteps ?? []);
   const n = useSignal(faulty?.n ?? steps.at(-1)?.n ?? 0);
+  useAddress({
+    fields: () => ({ event: `${n.value}` }),
+    restore({ event }) {
+      n.value = steps.find((step) => step.n === Number(event))?.n ?? n.value;
+    },
+  });
   return (
     <FlightFrame about={about} event={{ n: n.value, kind: 'step' }} isOfShortest={false}>
       <section class="long-run" aria-label="Events">

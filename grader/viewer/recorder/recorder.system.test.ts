@@ -77,6 +77,27 @@ withBrowser('the flight recorder', () => {
       );
     });
 
+    it('returns to its tab, its event and its picture from its address', async () => {
+      const other = await openPage(browser);
+      await other.goto(page.url());
+      const all = other.getByRole('button', { name: /All \d+ events/ });
+      await all.click();
+      for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'v']) await other.keyboard.press(key);
+      const heading = other.getByRole('heading', { level: 2 }).first();
+      const shown = await heading.textContent();
+      expect(shown).toContain(`3 of ${/(\d+) events/.exec(`${await all.textContent()}`)?.[1]} `);
+      await expect
+        .poll(() => other.url(), { timeout: 100_000 })
+        .toMatch(/#tab=4&event=\d+&view=ring$/);
+      await other.reload();
+      await other.locator('.recorded-ring').waitFor();
+      expect([await heading.textContent(), await all.getAttribute('aria-pressed')]).toEqual([
+        shown,
+        'true',
+      ]);
+      await other.close();
+    });
+
     it('shows the rules of the specification that the step used', async () => {
       const rules = page.getByRole('region', { name: 'The rules of this step' });
       expect(await rules.textContent()).toBe('The action Raft.tla, line 1Restart(i) == TRUE');

@@ -11,6 +11,8 @@ export function MoreButton({ children }: { readonly children: ComponentChildren 
     const { bottom, right } = button.getBoundingClientRect();
     const fromRight = Math.min(innerWidth - right, innerWidth - 260);
     card.current?.style.setProperty('inset', `${bottom + 6}px ${fromRight}px auto auto`);
+    // A menu that is higher than the room below the button scrolls.
+    card.current?.style.setProperty('max-height', `calc(100dvh - ${bottom + 14}px)`);
   };
   return (
     <>

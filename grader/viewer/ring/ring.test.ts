@@ -4,7 +4,7 @@ import { traceText } from '../../trace/file.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { emptyDisk } from '../../trace/log.ts';
 import { type Picture, pictureOf } from '../drawing/picture.ts';
-import { scheduleFor } from '../playground/playground-state.ts';
+import { scheduleFor } from '../playground/clusters.ts';
 import type { NewStep } from '../playground/protocol.ts';
 import { TimedPlayer } from '../playground/timed-player.ts';
 import { clusterAt, groupsOf } from './cluster-at.ts';

@@ -1,8 +1,11 @@
 /** The flight recorder of lab 3: shows the calls of the clients above the servers that answer them. */
+
 import { useSignal } from '@preact/signals';
 import { useMemo, useRef } from 'preact/hooks';
 import { counted } from '../../run/report/words.ts';
 import type { ServiceRecording } from '../../service/event.ts';
+import { parseIndex } from '../address.ts';
+import { useAddress } from '../addressed-view.ts';
 import { Help, LaneSigns } from '../drawing/help.tsx';
 import { moveByKey, useKeys } from '../drawing/keys.ts';
 import { Moves } from '../drawing/moves.tsx';
@@ -56,6 +59,16 @@ export function ServiceRecorder(props: ServiceRecorderProps) {
   const selection = useSignal(selections[0] as ServiceSelection);
   const cursor = useMemo(() => new ServiceCursor(selection, props.about.faulty?.n), [selection]);
   const help = useRef<HTMLDialogElement>(null);
+  useAddress({
+    fields: () => ({
+      tab: `${selections.indexOf(selection.value) + 1}`,
+      event: cursor.current.value?.event.n.toString(),
+    }),
+    restore({ tab, event }) {
+      selection.value = selections[parseIndex(tab, selections.length) ?? 0] as ServiceSelection;
+      cursor.show(selection.value.moments.find((moment) => moment.event.n === Number(event)));
+    },
+  });
   useKeys((event) => {
     // The keys 1 to 4 choose a view. Any other key gives an index that does not exist.
     const chosen = selections[Number(event.key) - 1];

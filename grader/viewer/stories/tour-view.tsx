@@ -1,5 +1,4 @@
 /** The page of a story that plays itself (`tour.ts`): the text of the scene and the controls, above the picture. */
-import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useCallback, useLayoutEffect } from 'preact/hooks';
 import type { Schedule } from '../../run/schedule.ts';
@@ -11,7 +10,7 @@ import { Step } from '../drawing/step.tsx';
 import { Cited } from '../paper.tsx';
 import { MoreButton } from '../ring/more.tsx';
 import { RingView } from '../ring/ring-view.tsx';
-import { type PictureKind, ViewSwitch } from '../ring/view-switch.tsx';
+import { ViewSwitch } from '../ring/view-switch.tsx';
 import { FullScreen, sceneStepOf } from './presenter.tsx';
 import { SceneText } from './scene-text.tsx';
 import type { Tour } from './tour.ts';
@@ -25,8 +24,7 @@ interface TourProps {
 }
 
 export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
-  const { runView, story } = tour;
-  const view = useSignal<PictureKind>('ring');
+  const { runView, story, pictureKind: view } = tour;
   useLayoutEffect(() => everyFrame((ms) => tour.pass(ms)), [tour]);
   useKeys((event) => {
     const key = event.key.toLowerCase();

@@ -2,15 +2,19 @@
  * Plays a recorded story on the screen, like a video. A story has scenes, each with a text and some events of a run.
  * The tour shows the events one by one, slowly enough that the user can read the text.
  */
+
 import { computed, signal } from '@preact/signals';
 import type { Schedule } from '../../run/schedule.ts';
 import { readRecording } from '../../trace/lines.ts';
+import { parseIndex, type ViewFields } from '../address.ts';
+import type { AddressedView } from '../addressed-view.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import { countWhile, type Picture, pictureOf } from '../drawing/picture.ts';
 import { RunView } from '../drawing/run-view.ts';
 import { journeysBetween } from '../ring/journeys.ts';
 import { longestLog } from '../ring/log-columns.ts';
 import type { MessageScript } from '../ring/traffic.ts';
+import type { PictureKind } from '../ring/view-switch.tsx';
 import type { RecordedScene, RecordedStory } from './record.ts';
 import { spotlitIn } from './spotlight.ts';
 
@@ -21,11 +25,12 @@ const NOTICE_MS = 1_000;
 /** The speed of reading: 200 words per minute. */
 const MS_PER_CHARACTER = 50;
 
-export class Tour {
+export class Tour implements AddressedView {
   readonly story: RecordedStory;
   readonly runView: RunView;
   /** True while the tour goes on by itself. */
   readonly isPlaying = signal(!prefersStill());
+  readonly pictureKind = signal<PictureKind>('ring');
   /** The length of the longest log in the story. */
   readonly longest: number;
   /** The picture of the whole run, including the events that are not on the screen yet. */
@@ -69,6 +74,26 @@ export class Tour {
       }),
     );
     this.#begin(0, { isWhole: true });
+  }
+
+  /** The scene and the picture. A paused tour also names its event, unless that is the last one of the scene. */
+  fields(): ViewFields {
+    const n = this.runView.current.value?.event.n ?? this.#shown.value;
+    const isWithinScene = !this.isPlaying.value && n < this.scene.value.events;
+    const event = isWithinScene ? `${n}` : undefined;
+    return { scene: `${this.place.value + 1}`, event, view: this.pictureKind.value };
+  }
+
+  /** Pauses at the place that {@link fields} has described. */
+  restore({ scene, event, view }: ViewFields): void {
+    const { scenes } = this.story;
+    this.pictureKind.value = view === 'lanes' ? 'lanes' : 'ring';
+    this.pauseAt(parseIndex(scene, scenes.length) ?? 0);
+    const index = parseIndex(event, this.scene.value.events);
+    if (index === undefined) return;
+    const sceneStart = scenes[this.place.value - 1]?.events ?? Number.POSITIVE_INFINITY;
+    if (index >= sceneStart) this.#show(index + 1);
+    else this.runView.showEvent(index + 1);
   }
 
   /** Lets time pass, in milliseconds. The tour pauses when the user looks at an earlier event. */

@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import type { Mutant } from '../../../mutants/mutant.ts';
 import { listFolder } from '../../../sandbox/files/list-folder.ts';
 import { ROOT } from '../../../sandbox/root.ts';
-import { type Definitions, definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
 import { markdownPage } from '../guides.ts';
+import type { TlaModule } from '../modules/names.ts';
+import { readModule } from '../modules/read-module.ts';
 import type { SitePart } from '../page.ts';
 import { awaitedFinding } from '../slow/awaited.tsx';
 import { chapterPage } from './chapter-page.tsx';
@@ -34,25 +35,24 @@ export async function readReference(): Promise<ReadonlyMap<string, string>> {
  */
 export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   const texts = await readReference();
-  const plain = await definitionsOf('Raft');
-  const extended = await definitionsOf('RaftSteady', 'RaftJoint', 'RaftDisk');
-  const chunks = await definitionsOf('Raft', 'RaftChunks');
+  const plain = await readModules('Raft');
+  const extended = await readModules('RaftSteady', 'RaftJoint', 'RaftDisk');
+  const chunks = await readModules('Raft', 'RaftChunks');
   const lemmas = lemmaUsesIn(await kitText('spec/proof.md'));
   const all = mutants.map((mutant) => ({
     mutant,
     changes: shownChanges(mutant, texts),
     finding: awaitedFinding(`mutants/${mutant.id}`),
   }));
-  const specificationOf = ({ file }: Chapter): Definitions => {
+  const modulesOf = ({ file }: Chapter): readonly TlaModule[] => {
     if (file.startsWith(FLOW)) return chunks;
     const isInSubfolder = file.includes('/');
     return isInSubfolder ? extended : plain;
   };
   const chapters = chaptersOf(texts);
-  const pages = chapters.map((chapter, at) => {
-    const specification = specificationOf(chapter);
-    return chapterPage({ chapter, specification, lemmas, all, next: chapters[at + 1] });
-  });
+  const pages = chapters.map((chapter, at) =>
+    chapterPage({ chapter, modules: modulesOf(chapter), lemmas, all, next: chapters[at + 1] }),
+  );
   const differences = await markdownPage('reference', 'reference/README.md');
   return {
     title: 'The reference',
@@ -60,9 +60,8 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   };
 }
 
-async function definitionsOf(...modules: readonly string[]): Promise<Definitions> {
-  const texts = await Promise.all(modules.map((name) => kitText(`spec/${name}.tla`)));
-  return definitionsIn(texts.join(''));
+function readModules(...names: readonly string[]): Promise<readonly TlaModule[]> {
+  return Promise.all(names.map(readModule));
 }
 
 /**

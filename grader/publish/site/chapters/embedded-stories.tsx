@@ -35,6 +35,7 @@ export function EmbeddedStory({ id, toRoot }: { readonly id: string; readonly to
         class="viewer"
         title={story.title}
         data-src={`${toRoot}${embeddedPath(id)}`}
+        data-address={`${id}.`}
         allowFullScreen
       />
     </figure>

@@ -4,8 +4,8 @@ import type { Mutant } from '../../../mutants/mutant.ts';
 import { wrongServices } from '../../../mutants/services.ts';
 import { listFolder } from '../../../sandbox/files/list-folder.ts';
 import { ROOT } from '../../../sandbox/root.ts';
-import { definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
+import { readModule } from '../modules/read-module.ts';
 import type { SitePart } from '../page.ts';
 import { chapterPage } from './chapter-page.tsx';
 import { chaptersOf, isSource } from './chapters.ts';
@@ -13,7 +13,7 @@ import { changesOf } from './without.ts';
 
 export async function referenceService(): Promise<SitePart> {
   const texts = await readService();
-  const specification = definitionsIn(await kitText('spec/Service.tla'));
+  const modules = [await readModule('Service')];
   // Some wrong services change code that only the solution of an earlier lab has.
   const fitting = wrongServices.filter(({ edits }) =>
     edits.every(({ file, find }) => texts.get(file)?.includes(find)),
@@ -25,7 +25,7 @@ export async function referenceService(): Promise<SitePart> {
   }));
   const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => ({
-    ...chapterPage({ chapter, specification, lemmas: [], all, next: chapters[at + 1] }),
+    ...chapterPage({ chapter, modules, lemmas: [], all, next: chapters[at + 1] }),
     path: `service/${basename(chapter.file, '.ts')}`,
   }));
   return { title: 'The service', pages };

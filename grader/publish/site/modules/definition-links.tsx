@@ -15,9 +15,11 @@ export function linksToReference(
   chapters: readonly Chapter[],
   actions: ReadonlySet<string>,
 ): readonly DefinitionLink[] {
-  return chapters.flatMap(({ file, rules }) =>
+  // Other modules specify the chapters in the folders of `reference/`.
+  const basic = chapters.filter(({ file }) => !file.includes('/'));
+  return basic.flatMap(({ file, rules }) =>
     rules.flatMap((rule) =>
-      namedDefinitions(file, rule).map((definition) => {
+      namedDefinitions(rule).map((definition) => {
         const isAction = actions.has(definition) && capitalized(rule.name) === definition;
         return {
           definition,

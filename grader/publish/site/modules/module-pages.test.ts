@@ -6,6 +6,7 @@ import { tlaParser } from '../../../formal/tla/load.ts';
 import { definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
 import { reference } from '../chapters/chapters.ts';
+import { referenceService } from '../chapters/service-chapters.tsx';
 import { splitIntoSections } from '../html/sections.ts';
 import type { SitePage } from '../page.ts';
 import { weakeningsIn } from '../plan.ts';
@@ -144,6 +145,21 @@ describe('the page of Raft.tla', () => {
       expect(rule).toContain(`href="../specification/raft.html#${action}"`);
     }
   });
+});
+
+it('links each quote of the specification in a chapter to its definition', async () => {
+  const shown = [...chapters, ...(await referenceService()).pages].filter(
+    (page) => 'render' in page,
+  );
+  const captions = shown.flatMap((page) =>
+    all(render(page), /<figcaption>(The specification.*?)<\/figcaption>/g),
+  );
+  expect(captions.join()).toContain('RequestPreVotes in RaftSteady.tla');
+  const htmlOf = new Map(modules.map(([, page]) => [page.path, render(page)]));
+  for (const caption of captions) {
+    const [, path = '', name] = /href="\.\.\/(.*?)\.html#(\w+)"/.exec(caption) ?? [];
+    expect(htmlOf.get(path)?.includes(` id="${name}"`), caption).toBe(true);
+  }
 });
 
 it('links a name to the module that defines it, and a wrong operator to its weakening', () => {

@@ -1,5 +1,5 @@
 /** Reads the modules that have a page, and links them to each other and to the reference. */
-import { basename } from 'node:path';
+
 import type { Weakening } from '../../../formal/tla/tlc/models.ts';
 import { definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
@@ -8,8 +8,8 @@ import type { MadePage, PageHead, SitePage } from '../page.ts';
 import { linksToReference, linksToWeakenings } from './definition-links.tsx';
 import { modelPage, modulePage } from './module-page.tsx';
 import type { TlaModule } from './names.ts';
+import { MODEL, readModule } from './read-module.ts';
 
-const MODEL = 'MCElection';
 /** As in `spec/README.md`. */
 const READING_ORDER = [
   'Raft',
@@ -19,15 +19,9 @@ const READING_ORDER = [
   MODEL,
   'weakenings/Weakenings',
 ];
+const EXTENSION_MODULES = ['RaftSteady', 'RaftJoint', 'RaftDisk', 'RaftChunks'];
 const PROOF_MODULES = ['Logs', 'Core', 'Proof', 'Link', 'SteadyLink', 'JointLink', 'DiskLink'];
 const SERVICE_MODULES = ['AtomicStore', 'Service', 'IdealLog'];
-
-/** The paths of all other modules end in `-tla`, because guides have paths such as `service` and `proof`. */
-const PATHS: Readonly<Record<string, string>> = {
-  Raft: 'raft',
-  RaftProperties: 'raftproperties',
-  [MODEL]: 'mcelection-cfg',
-};
 
 /**
  * Returns the pages of the reading order, the guide to the proof, and the pages of the other modules.
@@ -39,7 +33,9 @@ export async function modulePages(
   proof: SitePage,
 ): Promise<readonly SitePage[]> {
   const ordered = await Promise.all(READING_ORDER.map(readModule));
-  const others = await Promise.all([...PROOF_MODULES, ...SERVICE_MODULES].map(readModule));
+  const others = await Promise.all(
+    [...EXTENSION_MODULES, ...PROOF_MODULES, ...SERVICE_MODULES].map(readModule),
+  );
   const modules = [...ordered, ...others];
   const chapters = chaptersOf(await readReference());
   const configuration = await kitText(`spec/${MODEL}.cfg`);
@@ -63,14 +59,6 @@ export async function modulePages(
   const pages: SitePage[] = [proof];
   for (const module of ordered.toReversed()) pages.unshift(makePage(module, pages[0]));
   return [...pages, ...others.map((module) => makePage(module))];
-}
-
-/** @param source - The file in `spec/`, without `.tla`. */
-async function readModule(source: string): Promise<TlaModule> {
-  const name = basename(source);
-  const file = `spec/${source}.tla`;
-  const path = `specification/${PATHS[name] ?? `${name.toLowerCase()}-tla`}`;
-  return { name, file, path, text: await kitText(file) };
 }
 
 /** The definitions that `Next` and `Handle` of `Raft.tla` use. */
