@@ -27,6 +27,8 @@ export interface JobBatch {
 export interface RoundBatch extends JobBatch {
   /** Batches with the same `workload` object share one budget of processor time, and one limit of killed runs. */
   readonly workload: Workload;
+  /** True for a run that a grading would play in spite of the kills so far. */
+  readonly isAfterKill?: boolean;
 }
 
 /** The runs that a round plays in one lab. */

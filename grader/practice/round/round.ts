@@ -10,7 +10,6 @@ import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { blameScenario } from '../../grade/private/places.ts';
 import { timedRunOf } from '../../grade/process/limits.ts';
 import {
-  gradeOf,
   type PlayChoice,
   playJobs,
   savedFailure,
@@ -31,6 +30,7 @@ import type { Scenario } from '../../run/scenario.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { SavedSchedules } from '../../worker/local/saved-schedules.ts';
+import { PlayedRuns } from './after-kill.ts';
 import type { Workload } from './batch.ts';
 import { findUnlucky, moreSeedsOf, seedJobs } from './more-seeds.ts';
 import { type FailedStep, isWorse, nextFailure } from './next-failure.ts';
@@ -38,7 +38,7 @@ import { type PathStep, pathOf } from './path.ts';
 import { type ReportListener, RoundReporter } from './reporter.ts';
 import { type LabChoice, type LabResults, noResults, stopText } from './results.ts';
 import type { RoundOptions } from './round-options.ts';
-import { ifKilled, type JobRunner, killedGrade } from './runner.ts';
+import { ifKilled, type JobRunner } from './runner.ts';
 import { slowCodeLines, type TimeSpent } from './time-spent.ts';
 
 export class LabRound {
@@ -46,6 +46,7 @@ export class LabRound {
   readonly #path: readonly PathStep[];
   /** The grade of each scenario that has been started, by its id. */
   readonly #plays = new Map<string, Promise<ScenarioGrade>>();
+  readonly #runs = new PlayedRuns();
   readonly #reporter: RoundReporter;
   /** By the id of their lab. */
   readonly #workloads = new Map<string, Workload>();
@@ -279,18 +280,24 @@ export class LabRound {
     const own = playJobs(scenario, { checksDeterminism: true, ...choice });
     // Seeds that have failed before go first, because the report shows the first run that fails.
     const jobs = [...seedJobs(scenario, this.#results.unlucky.get(id) ?? []), ...own];
+    const seeds = choice.isBrief ? 1 : choice.seeds;
+    const planned = { lab, seedChoice: { firstSeed: 1, ...(seeds && { seeds }) } };
     const played =
       this.#plays.get(id) ??
-      this.#do(lab, jobs)
-        .then((reports) => gradeOf(scenario, reports))
-        .catch(ifKilled((killed) => killedGrade(scenario, killed)))
+      this.#runs
+        .play({ scenario, jobs }, planned, {
+          do: (batch, isAfterKill) => this.#do(lab, batch, isAfterKill),
+          finish: (other) => this.#grade(lab, other, choice),
+        })
         .catch((error: unknown) => {
           if (this.#options.signal.aborted) throw error;
           return blameScenario(scenario, `on ${this.#results.folder}`)(error);
         })
         .then((grade) => {
-          this.#update({ grades: new Map(this.#results.grades).set(id, grade) });
-          return grade;
+          const grades = new Map(this.#results.grades);
+          for (const one of [grade, ...this.#runs.limitedGrades(planned)]) grades.set(one.id, one);
+          this.#update({ grades });
+          return grades.get(id) ?? grade;
         });
     this.#plays.set(id, played);
     return played;
@@ -340,14 +347,17 @@ export class LabRound {
   }
 
   /** Sends jobs to a worker as one batch. Jobs other than `play` are urgent, because the student waits for a report. */
-  async #do(lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
+  async #do(lab: Lab, jobs: readonly RunJob[], isAfterKill = false): Promise<readonly JobReport[]> {
     const [first] = jobs;
     if (first === undefined || this.#runner === null) return [];
     const { past, onOwnRaft = false } = this.#results;
     const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
     const isPlay = first.kind === 'play';
-    const isUrgent = !isPlay;
-    const reports = await this.#runner.do({ ...batch, workload: this.#workload(lab) }, isUrgent);
+    const isUrgent = !isPlay || isAfterKill;
+    const reports = await this.#runner.do(
+      { ...batch, workload: this.#workload(lab), isAfterKill },
+      isUrgent,
+    );
     const spent = reports[0]?.spent;
     if (spent && isPlay && this.#results.isPlaying) this.#spent.push(spent);
     return reports;

@@ -1,9 +1,12 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { type RunJob, reportOf } from '../../grade/jobs.ts';
+import { KillLimit } from '../../grade/kill-limit.ts';
 import { timeLimits } from '../../grade/process/limits.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { Lab } from '../../run/lab.ts';
+import { gradeScenario } from '../../run/points.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { isPassed } from './results.ts';
 import { LabRound } from './round.ts';
@@ -95,6 +98,49 @@ it.each([
   const round = new LabRound(choice, { workers: { open: async () => runner }, signal });
   await round.play();
   expect(two.map((one) => isPassed(one, round.results))).toEqual([false, true]);
+});
+
+it('after killed runs, gives each scenario the grade of a grading, in any order of play', async () => {
+  const small = {
+    ...whole,
+    scenarios: whole.scenarios.slice(0, 8).map((one) => ({ ...one, seeds: 4 })),
+  };
+  const runs = small.scenarios.flatMap(({ id }) =>
+    [1, 2, 3, 4].map((seed) => ({ scenario: id, seed })),
+  );
+  const anyCase = [
+    fc.subarray(runs),
+    fc.constantFrom(...small.scenarios),
+    fc.integer({ min: 1, max: 3 }),
+  ] as const;
+  const holds = fc.asyncProperty(...anyCase, async (hanging, first, size) => {
+    const hangs = ({ scenario, seed }: (typeof runs)[number]) =>
+      hanging.some((one) => one.scenario === scenario && one.seed === seed);
+    const limit = new KillLimit({ lab: small, seedChoice: { firstSeed: 1 } });
+    const results = runs.map((run) =>
+      limit.count(
+        hangs(run)
+          ? resultWithoutRun(run, 'endless loop', 'a handler never returns', 'killed')
+          : resultWithoutRun(run, 'passed', ''),
+      ),
+    );
+    const queue = new WorkQueue({ size, open: () => null });
+    const runner = pooledRunner({ queue, size }, signal, async ({ jobs }, _, time) =>
+      jobs.map((job) => {
+        time.alive(job.seed);
+        if (hangs(job)) throw KilledJob.silent();
+        return reportOf(job, resultWithoutRun(job, 'passed', ''));
+      }),
+    );
+    const choice = { labs: [small], earlier: [], folder: '.', isWhole: false, past: [] };
+    const round = new LabRound(choice, { workers: { open: async () => runner }, signal });
+    await round.play(first.id);
+    for (const scenario of small.scenarios) {
+      const own = results.filter((result) => result.scenario === scenario.id);
+      expect(round.results.grades.get(scenario.id)).toEqual(gradeScenario(scenario, own));
+    }
+  });
+  await fc.assert(holds);
 });
 
 it('describes a search in the worker that has played it', async () => {

@@ -8,9 +8,7 @@ import { KILLS_MAX } from '../../grade/kill-limit.ts';
 import { ProcessorTime, slowRunText, timeLimits, usedUpText } from '../../grade/process/limits.ts';
 import type { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
-import type { Scenario } from '../../run/scenario.ts';
-import { type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
+import type { RunResult, Verdict } from '../../run/verdict.ts';
 import type { RoundBatch, Workload } from './batch.ts';
 import type { TimedReport } from './time-spent.ts';
 
@@ -57,6 +55,10 @@ export class KilledJob extends Error {
     this.unfinished = unfinished;
   }
 
+  ofSeed(seed: number | undefined): KilledJob {
+    return new KilledJob(this.verdict, this.message, seed, this.unfinished);
+  }
+
   /**
    * The error for a worker that gave no sign of life. It hangs where the loop guard cannot stop it, for example in a
    * regular expression.
@@ -74,17 +76,6 @@ export function ifKilled<Output>(
     if (!(error instanceof KilledJob)) throw error;
     return instead(error);
   };
-}
-
-/** Grades a scenario whose batch was killed. If the seed is not known, all its runs count as failed. */
-export function killedGrade(
-  scenario: Scenario,
-  { verdict, message, seed, unfinished }: KilledJob,
-): ScenarioGrade {
-  const runs = Array.from({ length: seed ? 1 : scenario.seeds }, (_, at) =>
-    resultWithoutRun({ scenario: scenario.id, seed: seed ?? at + 1 }, verdict, message, unfinished),
-  );
-  return gradeScenario(scenario, runs);
 }
 
 /**
@@ -111,6 +102,11 @@ export class BatchTime extends ProcessorTime {
     this.#seed = seed;
   }
 
+  /** The seed of the run that gave the last sign of life. */
+  get seed(): number | undefined {
+    return this.#seed;
+  }
+
   /** The error for a batch whose time is spent. */
   exceeded(): KilledJob {
     return this.#total.isSpent
@@ -133,8 +129,8 @@ interface LabUsage {
 }
 
 /**
- * Gives jobs to the workers of a queue, with the time limits of a grading. After a few killed jobs, all others of that
- * lab fail at once: each would take seconds.
+ * Gives jobs to the workers of a queue, with the time limits of a grading. After a few kills in a lab, its further
+ * batches of runs fail at once, because each could take seconds. `after-kill.ts` then decides which runs to play.
  */
 export function pooledRunner<Worker>(
   { queue, size, isModule }: WorkerPool<Worker>,
@@ -156,12 +152,15 @@ export function pooledRunner<Worker>(
     signal.throwIfAborted();
     const { time, kills } = startBatch(batch);
     if (time.isSpent) throw time.exceeded();
-    if (kills.length >= KILLS_MAX) throw kills[0];
+    const limitingKill = kills[KILLS_MAX - 1];
+    const isLimited = batch.jobs[0]?.kind === 'play' && !batch.isAfterKill;
+    if (limitingKill && isLimited) throw limitingKill.ofSeed(undefined);
     for (const job of batch.jobs)
       if (job.kind === 'play' && job.keepsRun) keepers.set(job.scenario, worker);
     return await doBatch(batch, worker, time).catch((error: unknown) => {
-      if (error instanceof KilledJob) kills.push(error);
-      throw error;
+      if (!(error instanceof KilledJob) || error.unfinished !== 'killed') throw error;
+      kills.push(error);
+      throw error.ofSeed(error.seed ?? time.seed);
     });
   }
   return {
