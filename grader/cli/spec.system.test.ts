@@ -86,25 +86,30 @@ describe('spec', () => {
     expect(code).toBe(exitCode);
   });
 
-  it('checks all models, and leaves liveness to TLC', async () => {
+  it('checks all models, and fails if it has skipped a property', async () => {
     const { code, text } = await raftLab('spec', '--folder', folder);
-    expect(text).toMatch(/^pass {2}MCEnd: 10 states.* Not checked: Ends\.\npass {2}MCSmall: /);
+    expect(text).toMatch(/^FAIL {2}MCEnd: 10 states.* Not checked: Ends\.\npass {2}MCSmall: /);
     expect(text).toContain(
-      `All 2 checks passed.\nLiveness is not checked. To check it: npx raft-lab spec tlc MCEnd --folder ${folder}\n`,
+      `No violation was found, but 1 of 2 checks skipped a property.\nLiveness is not checked. To check it: npx raft-lab spec tlc MCEnd --folder ${folder}\n`,
     );
-    expect(code).toBe(0);
+    expect(code).toBe(1);
   });
 
-  it.each([
-    [[], 0],
-    [['--strict'], 1],
-  ])('names a skipped property first: %j', async (flags, exitCode) => {
-    const file = join(folder, 'MCEnd.tla');
-    const { code, text } = await raftLab('spec', file, ...flags);
-    expect(text).toContain(
-      `${file}:\nNot checked: Ends. Only TLC checks liveness: npx raft-lab spec tlc ${file}\n`,
-    );
-    expect(code).toBe(exitCode);
+  it.each([[[]], [['--simulate']]])(
+    'names a skipped property first, and fails: %j',
+    async (flags) => {
+      const file = join(folder, 'MCEnd.tla');
+      const { code, text } = await raftLab('spec', file, ...flags);
+      expect(text).toContain(
+        `${file}:\nNot checked: Ends. Only TLC checks liveness: npx raft-lab spec tlc ${file}\n`,
+      );
+      expect(code).toBe(1);
+    },
+  );
+
+  it('fails for a weakening that only TLC can check', async () => {
+    const { code, text } = await raftLab('spec', 'NeverLearns');
+    expect([code, text]).toEqual([1, expect.stringContaining('npx raft-lab spec tlc NeverLearns')]);
   });
 
   it('ends the default check at the first failure', async () => {

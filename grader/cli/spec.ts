@@ -22,7 +22,6 @@ export function addSpec(program: CommandUnknownOpts): void {
     .option('--weakenings', 'check all weakenings: each must break a property')
     .addOption(otherModelOption())
     .option('--states <count>', 'give up after this many states', upTo(100_000_000), 1_000_000)
-    .option('--strict', 'fail if a property is skipped, because only TLC can check it')
     .option('--coverage', 'list the parts of a model that are never evaluated')
     .option('--dot <file>', 'write all states and steps of a small model as a graph for Graphviz')
     .option('--folder <folder>', 'folder that contains the specification', inKit('spec'))

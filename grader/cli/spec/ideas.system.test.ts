@@ -152,12 +152,12 @@ it('a new action that breaks a helper gets a verdict on Figure 3', async () => {
   expect(text).toMatch(/is a helper.*\nFigure 3: this (Raft is unsafe|model alone)/s);
 });
 
-it('OneLeaderEver is called proved, and not liveness', async () => {
+it('a model that lists OneLeaderEver fails, and is sent to the proof and not to TLC', async () => {
   const copy = copyWith(['MCTour.cfg', /$/, 'PROPERTY OneLeaderEver\n']);
   for (const command of jar === '' ? [[]] : [[], ['tlc']]) {
     const { code, text } = await copy.spec(...command, 'MCTour');
-    expect(text).toContain('OneLeaderEver is proved');
-    expect(text).not.toContain('liveness');
-    expect(code).toBe(0);
+    expect(text).toMatch(/Not checked: OneLeaderEver\. .* spec prove/);
+    expect(text).not.toMatch(/liveness|All properties hold/);
+    expect(code).toBe(1);
   }
 });

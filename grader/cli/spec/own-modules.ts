@@ -9,7 +9,6 @@ export function addOwnModules(program: CommandUnknownOpts): void {
     .description('Check a TLA+ module, such as the toy of lab 2S.')
     .argument('<files...>', '.tla files, each with its .cfg file beside it')
     .option('--states <count>', 'give up after this many states', upTo(100_000_000), 1_000_000)
-    .option('--strict', 'fail if a property is skipped, because only TLC can check it')
     .option('--coverage', 'list the parts of a model that are never evaluated')
     .option('--dot <file>', 'write all states and steps of a small model as a graph for Graphviz')
     .option('--simulate', 'visit random states instead of all')

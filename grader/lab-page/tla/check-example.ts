@@ -46,7 +46,8 @@ function runChecker({ name, files }: TlaJobs['check'][0], parse: Parse): Example
     const [headline = '', ...lines] = reportLines(report);
     // A module without variables only prints values, like a calculator. Its numbers of states would mean nothing.
     const isCalculator = report.variables.length === 0;
-    return { holds: report.outcome.kind === 'holds', headline, lines: isCalculator ? [] : lines };
+    const holds = report.outcome.kind === 'holds' && report.unchecked.length === 0;
+    return { holds, headline, lines: isCalculator ? [] : lines };
   } catch (error) {
     // JavaScript throws a `RangeError` if the stack overflows, or an array gets too long.
     if (error instanceof RangeError) return { holds: false, headline: TOO_DEEP, lines: [] };

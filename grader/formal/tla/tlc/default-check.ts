@@ -93,6 +93,17 @@ const LONG: readonly string[] = [
   'MCTwoChanges',
 ];
 
+/** The liveness properties of the kit's own models. The default check has only the other properties of these models. */
+const LEFT_TO_TLC: Readonly<Record<string, readonly string[]>> = {
+  MCLiveness: ['LeaderComes', 'RequestCommits', 'EverybodyLearns'],
+  MCFollows: ['EverybodyFollows'],
+};
+
+/** True if a property is no part of the default check. If the check must skip any other, it fails. */
+export function isLeftToTlc(job: Job, property: string): boolean {
+  return LEFT_TO_TLC[job.name]?.includes(property) === true;
+}
+
 /** A weakening as a ready model, for plain TLC. It must fail. */
 const BROKEN = 'BrokenFigure8';
 
