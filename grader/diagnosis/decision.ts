@@ -11,6 +11,7 @@
  */
 import type { AnyNode, Node } from 'acorn';
 import { full } from 'acorn-walk';
+import { containsForAnyTerm, skippedAdoption } from './newer-term.ts';
 import {
   assignmentIn,
   binds,
@@ -141,8 +142,9 @@ function onlyReasons({ reasons }: CodeDecision): CodeDecision | null {
 }
 
 /**
- * Finds the condition that kept a field of the state from being set. It is the last condition that ran in a function
- * which has an assignment of the field, or which names a function with one that was never called.
+ * Finds the condition that kept a field of the state from being set. It is the last condition that ran above an
+ * assignment of the field, or above the name of a function that has one and was never called. A condition is not to
+ * blame if it only keeps the server from adopting a newer term.
  *
  * @param sites - All sites of the submission, also those that did not run.
  * @returns `null` if there is no such condition, or if an assignment of the field did run.
@@ -164,10 +166,16 @@ export function conditionThatKept(
   const calledFunctions = new Set(hits.map(({ site }) => site.within?.id.name));
   const setterFunctions = setters.map(({ within }) => within?.id.name);
   const uncalledSetters = setterFunctions.filter((name) => !calledFunctions.has(name));
+  const adoption = skippedAdoption(forNewerTerms, sites, hits);
+  const setsField = (node: AnyNode): boolean =>
+    (node.type === 'Identifier' && uncalledSetters.includes(node.name)) ||
+    setters.some((site) => site.node === node);
   const at = hits.findLastIndex((hit) => {
-    const { within } = hit.site;
+    const { within, node: test } = hit.site;
     if (!isTest(hit) || within === null) return false;
-    return setterFunctions.includes(within.id.name) || mentions(within.node, uncalledSetters);
+    // A condition can skip only the code that follows it.
+    const isSkipped = (node: AnyNode): boolean => node.end > test.start && setsField(node);
+    return containsForAnyTerm(within.node as AnyNode, isSkipped, adoption);
   });
   // A condition is not to blame if the code behind it has set the field's partner.
   const setsPartner = ({ site: { use } }: ProbeHit): boolean =>

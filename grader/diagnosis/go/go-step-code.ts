@@ -101,12 +101,28 @@ function conditionThatKept(field: string, ran: readonly GoLine[], code: GoCode):
   );
   if (all.some((line) => hasRun(line, ran))) return [];
   const callers = all.flatMap((line) => callsOf(line, code.lines));
-  const kept = conditionsThatSkipped([...all, ...callers], ran);
+  // A condition is right to skip a line if it also skips the adoption of a newer term.
+  const termConditions = withCallers(forNewerTerms, code)
+    .filter((line) => !hasRun(line, ran))
+    .flatMap((line) => conditionBefore(line, ran).slice(0, 1));
+  const isForAnyTerm = (line: GoLine): boolean =>
+    !conditionBefore(line, ran)
+      .slice(0, 1)
+      .some((one) => termConditions.includes(one));
+  const kept = conditionsThatSkipped([...all, ...callers].filter(isForAnyTerm), ran);
   // If a skipped assignment only stores a parameter, the function that computed the argument may be wrong. Name it too.
   const passing = all.filter((line) => isPassedOn(line, goName(field)));
   const computed = linesComputing(goName(field), [...ran, ...passing], code).slice(-1);
   const isNew = (line: SourceLine): boolean => kept.every((one) => one.within !== line.within);
   return kept.length > 0 ? [...linesOf(computed).filter(isNew), ...kept] : [];
+}
+
+/** Returns these lines, and those that call their functions, directly or through other functions. */
+function withCallers(lines: readonly GoLine[], code: GoCode): readonly GoLine[] {
+  const found = new Set(lines);
+  // The loop also visits the lines that it adds.
+  for (const line of found) for (const caller of callsOf(line, code.lines)) found.add(caller);
+  return [...found];
 }
 
 /**
