@@ -259,6 +259,11 @@ describe('a file that is not a trace', () => {
   const cases: readonly (readonly [string, string, string])[] = [
     ['nothing', '', 'trace line 1: the file is empty'],
     ['no JSON', `${lines[0]}\n{"kind":`, 'trace line 2: not valid JSON: '],
+    [
+      '3,000 nested arrays',
+      `${lines[0]}\n${lines[1]?.replace('"currentTerm"', `"deep":${'['.repeat(3_000)}${']'.repeat(3_000)},$&`)}`,
+      'trace line 2: it has more than 300 levels of nesting',
+    ],
     ['no header', lines.slice(1).join('\n'), 'trace line 1: line 1 must be the header'],
     ['two headers', [lines[0], ...lines].join('\n'), 'trace line 2: line 1 must be the header'],
     [

@@ -1,6 +1,7 @@
 /** The checks that the traces of a Raft and of a service share, and their errors. */
 import type { SchemaObject } from 'ajv';
 import { Ajv2020 } from 'ajv/dist/2020.js';
+import { isObject } from '../base/objects.ts';
 import { OWN_SCHEMA } from './schemas.ts';
 
 /** Thrown for a file that is not a valid trace. The message names the line and the field. */
@@ -23,6 +24,9 @@ interface Counted {
   readonly events: number;
   readonly hash: string;
 }
+
+/** The levels of nesting in a line. A handler's result can have 200, and far more would overflow the stack. */
+const NESTING_MAX = 300;
 
 /** Compiles each schema once, on first use, because most commands read no trace. */
 let ajv: Ajv2020 | null = null;
@@ -81,10 +85,20 @@ export class LineValidator<Line extends { readonly kind: string }> {
       // The text of this error depends on the version of Node.js.
       this.refuse('not valid JSON: the file was changed or cut off');
     }
+    if (isDeeperThan(value, NESTING_MAX)) {
+      this.refuse(
+        `it has more than ${NESTING_MAX} levels of nesting, which no run has. Record the run again`,
+      );
+    }
     ajv ??= new Ajv2020({ ...OWN_SCHEMA, discriminator: true });
     const validate = ajv.compile<Line>(this.#schema);
     return validate(value) ? value : this.refuse(complaint(validate.errors ?? []));
   }
+}
+
+function isDeeperThan(value: unknown, levels: number): boolean {
+  if (!isObject(value)) return false;
+  return levels === 0 || Object.values(value).some((part) => isDeeperThan(part, levels - 1));
 }
 
 function isEnd(line: { readonly kind: string }): line is Counted {
