@@ -1,9 +1,11 @@
 /** Writes the table of grades and the report of a class. Both are made from the stored results. */
+
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
 import { formsOf } from '../run/languages.ts';
+import { viewerFile } from '../viewer/bundles/viewer-files.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
@@ -51,6 +53,7 @@ export async function writeSummaries(
   const shown = withDistinctNames(all);
   const similar = similarCode(shown, earlier);
   const hours = await readHours(directory, all);
+  const script = await viewerFile('grader/class/report/table-script.ts');
   await rememberEarlierClasses(directory, earlierClasses);
   if (!hasGaps) await directory.writeSummary('grades.csv', gradesCsv(all, ungraded));
   await directory.writeSummary(
@@ -61,9 +64,10 @@ export async function writeSummaries(
       hours,
       ungraded: ungraded.map(({ id }) => id),
       hasGaps,
+      script,
     }),
   );
-  for (const [file, content] of furtherMaps(playedOf(shown))) {
+  for (const [file, content] of furtherMaps(playedOf(shown), script)) {
     await directory.writeSummary(file, content());
   }
   const pages = similar.pairs.map(

@@ -63,8 +63,8 @@ export function writeAddress({ name, fields = {} }: Partial<ViewFragment>): void
   };
   clearTimeout(timer);
   const wait = paidAt - BURST * INTERVAL_MS - performance.now();
-  if (wait > 0) timer = setTimeout(flush, wait);
-  else flush();
+  if (wait > 0) timer = setTimeout(flushAddress, wait);
+  else flushAddress();
 }
 
 /** The whole address with these fields, for a link. */
@@ -94,7 +94,9 @@ export function parseIndex(field: string | undefined, count: number): number | u
   return Number.isInteger(number) && number >= 1 && number <= count ? number - 1 : undefined;
 }
 
-function flush(): void {
+/** Writes the changes that still wait. Call it before the user leaves the page. */
+export function flushAddress(): void {
+  clearTimeout(timer);
   const { location, history } = findOwner().owner;
   const present = parseFragment(location.hash);
   const changed = waiting?.fields ?? {};

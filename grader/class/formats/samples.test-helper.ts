@@ -91,6 +91,14 @@ export function unloaded(text = 'raft.ts:1: unexpected end of file'): Results {
   return stored([gradeLab(lab('2A', 'Leader election'), [first, second])]);
 }
 
+/** Results of a submission with a stub, in which `passing` other scenarios pass. */
+export function withStubs(passing: 0 | 1): Results {
+  const first = graded(election, 'not written yet', { text: '`restart` (lab 2A)' });
+  const second = skipIfBasisFailed(graded(again, 'not written yet'), ['2A.1'], [first]);
+  const others = [graded(few, 'passed')].slice(0, passing);
+  return stored([gradeLab(lab('2A', 'Leader election'), [first, second, ...others])]);
+}
+
 /** Results in which only lab 2S has points. Its module has an error too. Lab 2A has a private scenario. */
 export function partlyLoaded(
   errors: Readonly<Record<'raft' | 'module' | 'service', string>>,

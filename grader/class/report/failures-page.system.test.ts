@@ -24,7 +24,7 @@ async function checkReplay(): Promise<void> {
   const results = join(newFolder(), "it's $& 100%");
   const file = join(results, code, '../failures.html');
   mkdirSync(join(results, code), { recursive: true });
-  writeFileSync(file, failuresPage({ id: 'Ada L', problem: null, failures }));
+  writeFileSync(file, failuresPage({ id: 'Ada L', problem: null, labs: sample().labs, failures }));
   const browser = await openBrowser();
   try {
     const page = await openPage(browser);

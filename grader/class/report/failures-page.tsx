@@ -1,19 +1,37 @@
 /** The page with all failures of a submission. The cells of a class report link to it. */
+import { keepsPoints, type LabGrade, type ScenarioGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { failureReport, type Painter } from '../../run/report/terminal.ts';
+import { capitalized, counted } from '../../run/report/words.ts';
 import { Separated } from './elements.tsx';
 import { renderPage } from './page.tsx';
+import { hasPassedAll } from './report-data.ts';
 
 const plain: Painter = (_, text) => text;
 
 export const WHERE_TO_REPLAY =
   'Run the commands in the results folder, or put its path before submissions/.';
 
+/** Puts the path of the results folder into the replay commands, if the page is a file on this machine. */
+const REPLAY_SCRIPT = `
+const where = document.querySelector('#where');
+if (where !== null && location.protocol === 'file:' && location.host === '') {
+  const path = decodeURIComponent(new URL('../..', location).pathname).replace(/^\\/(?=\\w:)/, '');
+  const quoted = (word) => /^[\\w./:-]+$/.test(word) ? word : "'" + word.replaceAll("'", "'\\\\''") + "'";
+  const command = /(?<=^ *npx raft-lab grade )(?='?submissions\\/)/gm;
+  for (const report of document.querySelectorAll('section pre')) {
+    report.textContent = report.textContent.replace(command, () => quoted(path));
+  }
+  where.hidden = true;
+}
+`;
+
 export interface FailuresPage {
   /** The name of the submission. */
   readonly id: string;
   /** The reason why the submission cannot be graded, or `null`. */
   readonly problem: string | null;
+  readonly labs: readonly LabGrade[];
   readonly failures: readonly ListedFailure[];
 }
 
@@ -31,7 +49,12 @@ interface RecordingLinks {
   readonly picture: string;
 }
 
-export function failuresPage({ id, problem, failures }: FailuresPage): string {
+export function failuresPage({ id, problem, labs, failures }: FailuresPage): string {
+  const reported = new Set(failures.map(({ scenario }) => scenario.id));
+  const scenarios = labs.flatMap((lab) => lab.scenarios);
+  const withoutReport = scenarios.filter(
+    (one) => one.verdict !== 'passed' && !reported.has(one.id),
+  );
   return renderPage(
     id,
     <>
@@ -43,14 +66,58 @@ export function failuresPage({ id, problem, failures }: FailuresPage): string {
           ))}
         </Separated>
       </nav>
-      {problem !== null && <p>This submission cannot be graded: {problem}</p>}
+      <p>{problem === null ? summarize(labs) : `This submission cannot be graded: ${problem}`}</p>
+      {problem === null && <WithoutReport scenarios={withoutReport} />}
       {failures.length > 0 && <p id="where">{WHERE_TO_REPLAY}</p>}
       {failures.map((failure) => (
         <FailureSection {...failure} />
       ))}
-      {failures.length === 0 && problem === null && <p>All scenarios passed.</p>}
     </>,
+    REPLAY_SCRIPT,
   );
+}
+
+/** Counts the verdicts. It names no points, because `class rescore` can change them and keeps this page. */
+function summarize(labs: readonly LabGrade[]): string {
+  if (hasPassedAll(labs)) return 'All scenarios passed.';
+  const scenarios = labs.flatMap((lab) => lab.scenarios);
+  const passed = scenarios.filter(({ verdict }) => verdict === 'passed').length;
+  const habits = scenarios.filter(keepsPoints).length;
+  const kept = habits === 0 ? '' : ` Another ${habits} broke only a harmless rule.`;
+  return `${passed} of ${counted(scenarios.length, 'scenario')} passed.${kept}`;
+}
+
+/** Lists the scenarios that did not pass and have no run to show, by their cause. */
+function WithoutReport({ scenarios }: { readonly scenarios: readonly ScenarioGrade[] }) {
+  const byCause = new Map<string, readonly ScenarioGrade[]>();
+  for (const scenario of scenarios) {
+    const cause = describeCause(scenario);
+    byCause.set(cause, [...(byCause.get(cause) ?? []), scenario]);
+  }
+  return (
+    <>
+      {[...byCause].map(([cause, all]) => (
+        <section>
+          <h2>{cause}</h2>
+          <p>
+            {all.every(({ earned }) => earned === 0) ? 'Earned nothing: ' : 'Did not pass: '}
+            <Separated by=", ">
+              {all.map(({ id, name }) => (
+                <span id={id}>
+                  {id} {name}
+                </span>
+              ))}
+            </Separated>
+          </p>
+        </section>
+      ))}
+    </>
+  );
+}
+
+function describeCause({ verdict, failure, failedBasis }: ScenarioGrade): string {
+  if (failedBasis !== undefined) return `Not judged, because ${failedBasis} did not pass`;
+  return `${capitalized(verdict)}${failure?.text ? `: ${failure.text}` : ''}`;
 }
 
 function FailureSection({ recording, ...failure }: ListedFailure) {

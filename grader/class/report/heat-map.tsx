@@ -16,12 +16,13 @@ const COLUMNS_MAX = 300;
 /** Returns the pages of the map that follow the one in the report. Each is rendered when it is needed. */
 export function furtherMaps(
   all: readonly StoredSubmission[],
+  script = '',
 ): readonly (readonly [file: string, content: () => string])[] {
   return pagesOf(all)
     .slice(1)
     .map((page) => [
       fileOf(page),
-      () => renderPage('Class report', <HeatMap all={all} page={page} />),
+      () => renderPage('Class report', <HeatMap all={all} page={page} />, script),
     ]);
 }
 
@@ -55,6 +56,14 @@ function PageLinks({ all, page: current }: ClassProps & { readonly page: number 
 /** A table with a row for each scenario and a column for each submission. */
 export function HeatMap({ all, page = 0 }: ClassProps & { readonly page?: number }) {
   const shown = all.slice(page * COLUMNS_MAX, (page + 1) * COLUMNS_MAX);
+  if (all.length === 0) {
+    return (
+      <>
+        <h2 id="scenarios">Scenarios</h2>
+        <p>No scenario has a result, because no graded submission has code that runs.</p>
+      </>
+    );
+  }
   return (
     <>
       <h2 id="scenarios">Scenarios</h2>

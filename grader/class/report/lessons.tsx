@@ -7,11 +7,17 @@ import type { LabGrade } from '../../run/points.ts';
 import { counted } from '../../run/report/words.ts';
 import { BarCell, type ClassProps, Separated } from './elements.tsx';
 import { type FailureGroup, type FailureReason, failureGroups } from './failure-groups.ts';
-import { labsOf } from './report-data.ts';
+import { hasPassedAll, labsOf, playedOf } from './report-data.ts';
 import { hardestScenarios } from './statistics.ts';
 
-export function Hardest({ all }: ClassProps) {
-  const rows = hardestScenarios(all).map(({ id, name, title, percent }) => (
+interface LessonProps extends ClassProps {
+  /** False if submissions still wait for their grades. */
+  readonly isWhole: boolean;
+}
+
+export function Hardest({ all, isWhole }: LessonProps) {
+  const played = playedOf(all);
+  const rows = hardestScenarios(played).map(({ id, name, title, percent }) => (
     <tr>
       <th scope="row">
         <a href={`#${id}`}>
@@ -25,9 +31,8 @@ export function Hardest({ all }: ClassProps) {
   return (
     <>
       <h2 id="hardest">The hardest scenarios</h2>
-      {rows.length === 0 ? (
-        <p>Everybody passed all scenarios. Submissions that need attention are left out.</p>
-      ) : (
+      <p>{describeBasis({ all, isWhole }, rows.length > 0)}</p>
+      {rows.length > 0 && (
         <table>
           <thead>
             <tr>
@@ -43,20 +48,51 @@ export function Hardest({ all }: ClassProps) {
   );
 }
 
-export function Mistakes({ all }: ClassProps) {
+/** Says which submissions the hardest scenarios are about and, if no scenario is hard, why. */
+function describeBasis({ all, isWhole }: LessonProps, hasHardScenarios: boolean): string {
+  const played = playedOf(all);
+  if (played.length === 0) return 'No graded submission has code that runs.';
+  const leftOut = all.length - played.length;
+  const isEverybody = leftOut === 0 && isWhole;
+  const who = isEverybody
+    ? 'Everybody'
+    : `${counted(played.length, 'submission')} with running code`;
+  const havePassed = played.every(({ results }) => hasPassedAll(results.labs));
+  const result = havePassed
+    ? 'passed all scenarios'
+    : 'earned the points of all scenarios that count';
+  const sentences = [
+    hasHardScenarios
+      ? `Among ${counted(played.length, 'submission')} with running code.`
+      : `${who} ${result}.`,
+    leftOut > 0 && `Left out: ${counted(leftOut, 'submission')} without running code.`,
+    !isWhole && 'Not all submissions are graded yet.',
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+/** The sentence for a class in which no run shows a mistake. */
+function describeNoMistakes({ all, isWhole }: LessonProps): string {
+  if (all.length === 0) return 'No submission is graded.';
+  if (!all.every(({ results }) => hasPassedAll(results.labs))) {
+    return 'No run shows a mistake, but some scenarios were not run or are not written yet.';
+  }
+  return isWhole
+    ? 'Nobody failed a scenario.'
+    : 'No graded submission failed a scenario, but not all are graded yet.';
+}
+
+export function Mistakes({ all, isWhole }: LessonProps) {
   const groups = failureGroups(all);
   const labs = labsOf(all)
     .map((lab) => ({ lab, groups: groups.filter((group) => group.lab === lab.id) }))
     .filter((one) => one.groups.length > 0);
-  const withoutMistakes = all.every(({ results }) => results.earned === results.points)
-    ? 'Nobody failed a scenario.'
-    : 'No run shows a mistake, but some scenarios were not run or are not written yet.';
   return (
     <>
       <h2 id="mistakes">Mistakes</h2>
       <p>
         {labs.length === 0
-          ? withoutMistakes
+          ? describeNoMistakes({ all, isWhole })
           : 'This part names nobody, so you can show it in class. Mistakes made by the same students are grouped, because they often have one cause.'}
       </p>
       {labs.map((one) => (

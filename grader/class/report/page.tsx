@@ -6,13 +6,12 @@ import { createHash } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { visible } from '../../run/report/visible.ts';
-import { SCRIPT } from './script.ts';
 import { STYLE } from './style.ts';
 
 /** Renders a page. Preact escapes all text, but it does not make control characters visible. */
-export function renderPage(title: string, content: ComponentChildren): string {
-  const script = createHash('sha256').update(SCRIPT).digest('base64');
-  const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${script}'`;
+export function renderPage(title: string, content: ComponentChildren, script = ''): string {
+  const hash = createHash('sha256').update(script).digest('base64');
+  const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`;
   const html = renderToString(
     <html lang="en">
       <head>
@@ -27,7 +26,7 @@ export function renderPage(title: string, content: ComponentChildren): string {
           <h1>{title}</h1>
           {content}
         </main>
-        <script dangerouslySetInnerHTML={{ __html: SCRIPT }} />
+        {script !== '' && <script dangerouslySetInnerHTML={{ __html: script }} />}
       </body>
     </html>,
   );

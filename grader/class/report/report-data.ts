@@ -81,7 +81,19 @@ export function withDistinctNames(all: readonly StoredSubmission[]): readonly St
 }
 
 export function percentOf({ results }: Pick<StoredSubmission, 'results'>): number {
-  return results.points === 0 ? 0 : Math.round((100 * results.earned) / results.points);
+  return shareInPercent(results.earned, results.points);
+}
+
+/** Rounds to a whole percent, but gives 100 only for all, and 0 only for nothing. */
+export function shareInPercent(part: number, whole: number): number {
+  if (part <= 0 || whole === 0) return 0;
+  return part >= whole ? 100 : Math.min(99, Math.max(1, Math.round((100 * part) / whole)));
+}
+
+/** True if there are scenarios, and each has the verdict "passed". */
+export function hasPassedAll(labs: readonly LabGrade[]): boolean {
+  const scenarios = labs.flatMap((lab) => lab.scenarios);
+  return scenarios.length > 0 && scenarios.every(({ verdict }) => verdict === 'passed');
 }
 
 /** Returns the reasons why a person should look at a submission. */
@@ -100,6 +112,10 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
     isCutShort(results) && CUT_SHORT,
     one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
     match === 'contested' && CONTESTED,
+    one.listed.some(({ unseen }) => unseen !== null) &&
+      'the class list has an upload that was not graded',
+    one.listed.some(({ isDraft }) => isDraft) && 'the upload is a draft',
+    one.hasUnknownMembers && 'the class list lacks members of its group',
     match === 'none' && 'not on the class list',
     match === 'partial' && 'matched to the class list by a part of the name',
     hasUnusedFiles && results.earned < results.points && 'another version of a file was not graded',
@@ -127,18 +143,6 @@ function zeroRemark(labs: readonly LabGrade[]): string {
     .flatMap(({ scenarios }) => scenarios)
     .find(({ verdict }) => verdict !== 'passed' && verdict !== 'not judged');
   return first === undefined ? '0 points' : `0 points: ${first.id} failed (${first.verdict})`;
-}
-
-/** Groups the submissions by their concerns, largest group first. */
-export function byConcern(
-  all: readonly StoredSubmission[],
-): readonly (readonly [concern: string, members: readonly StoredSubmission[]])[] {
-  const groups = new Map<string, StoredSubmission[]>();
-  for (const one of all) {
-    for (const concern of concernsOf(one))
-      groups.set(concern, [...(groups.get(concern) ?? []), one]);
-  }
-  return [...groups].sort(([, one], [, other]) => other.length - one.length);
 }
 
 /** Leaves out the submissions that cannot run, because they say nothing about a scenario's difficulty. */

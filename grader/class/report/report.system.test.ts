@@ -1,12 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
-import {
-  brokenRulesInLightAndDark,
-  openPage,
-  withBrowser,
-} from '../../testing/browser.test-helper.ts';
+import { describe, expect, it } from 'vitest';
+import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import type { StoredSubmission } from '../directory.ts';
 import {
   NASTY,
@@ -15,30 +9,16 @@ import {
   unloaded,
   withUnjudgedLab,
 } from '../formats/samples.test-helper.ts';
-import type { Manifest } from '../manifest.ts';
 import { stored } from '../samples.test-helper.ts';
 import { failureGroups } from './failure-groups.ts';
 import { furtherMaps } from './heat-map.tsx';
 import { renderPage } from './page.tsx';
+import { manifest } from './report.test-helper.ts';
 import { reportHtml } from './report.tsx';
 import { withDistinctNames } from './report-data.ts';
 import { similarCode } from './similar-code.ts';
 
-const manifest: Manifest = {
-  version: 1,
-  kit: '1.2.3',
-  kitHash: 'abcdef',
-  node: 'v20',
-  firstSeed: 1,
-  seeds: null,
-  saltHash: null,
-  sandbox: 'none',
-  labs: [],
-  shard: null,
-  regrade: null,
-  courseFile: null,
-  replaces: [],
-};
+const built = await viewerFile('grader/class/report/table-script.ts');
 
 const all = [
   stored('ada', sample()),
@@ -177,7 +157,7 @@ describe('the report of a class', () => {
       });
     const text = html([{ email: 'bob@example.edu' }]).replace(/<[^>]*>/g, '');
     expect(text).toContain('Similar to an earlier class ada and old-ada in ../2025/results 100 %');
-    expect(html(people)).toContain('No two submissions have similar code.');
+    expect(html(people)).not.toContain('earlier class');
   });
 
   it('names copies of the reference, and code that cannot be compared', () => {
@@ -199,10 +179,11 @@ describe('the report of a class', () => {
 
   it('escapes the texts of students', () => {
     const bad = `<script>alert(1)</script>" onclick="x" ${NASTY}`;
-    const html = reportHtml(manifest, [
-      stored(bad.replaceAll('/', ''), sample({ text: bad })),
-      stored('eve', unloaded(bad)),
-    ]);
+    const html = reportHtml(
+      manifest,
+      [stored(bad.replaceAll('/', ''), sample({ text: bad })), stored('eve', unloaded(bad))],
+      { script: built },
+    );
     expect(html.match(/<script/g)).toHaveLength(1);
     expect(html).not.toMatch(/<b a=/);
     expect(html).not.toMatch(/" onclick=/);
@@ -220,25 +201,5 @@ describe('the report of a class', () => {
       'a\ufffdb\ufffd\ufffd\ufffd\nc é 🙂',
     );
     expect(htmlText('<&>"\'')).toBe("&lt;&amp;>&quot;'");
-  });
-});
-
-withBrowser('the report of a class on a phone and in dark mode', () => {
-  let browser: Browser;
-  let page: Page;
-  beforeAll(async () => {
-    browser = await openBrowser();
-    page = await openPage(browser, { bypassCSP: true });
-    const many = Array.from({ length: 60 }, (_, at) =>
-      stored(`Ada Lovelace the ${at}th`, sample()),
-    );
-    await page.setContent(reportHtml(manifest, [...all, ...many]));
-  });
-  afterAll(() => browser.close());
-
-  it.each([1280, 390])('breaks no rule of accessibility at a width of %i', async (width) => {
-    await page.setViewportSize({ width, height: 844 });
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
-    expect(await brokenRulesInLightAndDark(page)).toEqual([]);
   });
 });

@@ -1,12 +1,13 @@
 /** The HTML report of a class. It is for the staff, because it names students and seeds. */
 import type { StoredSubmission } from '../directory.ts';
 import { type Manifest, otherKitOf } from '../manifest.ts';
-import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
+import { Attention, type AttentionProps, concernsOfClass } from './attention.tsx';
+import { type ClassProps, Separated } from './elements.tsx';
 import { HeatMap } from './heat-map.tsx';
 import type { Hours } from './hours.ts';
 import { Hardest, Mistakes } from './lessons.tsx';
 import { renderPage } from './page.tsx';
-import { byConcern, concernsOf, type EarlierResults, percentOf, playedOf } from './report-data.ts';
+import { type EarlierResults, percentOf, playedOf } from './report-data.ts';
 import { type SimilarCode, similarCode } from './similar-code.ts';
 import { SimilarSection } from './similar-section.tsx';
 import { median } from './statistics.ts';
@@ -21,6 +22,8 @@ export interface OtherResults {
   readonly ungraded?: readonly string[];
   /** See `hasUnknownGaps`. */
   readonly hasGaps?: boolean;
+  /** The built `table-script.ts`. */
+  readonly script?: string;
 }
 
 export function reportHtml(
@@ -32,9 +35,12 @@ export function reportHtml(
     hours = [],
     ungraded = [],
     hasGaps = false,
+    script = '',
   }: OtherResults = {},
 ): string {
   const played = playedOf(all);
+  const concerns = concernsOfClass(all, similar);
+  const isWhole = ungraded.length === 0 && !hasGaps;
   return renderPage(
     'Class report',
     <>
@@ -48,35 +54,28 @@ export function reportHtml(
           <a href="#similar">Similar code</a>
         </Separated>
       </nav>
-      {hasGaps && (
-        <p>
-          <b>This grading is not finished, and may lack students. Add --resume.</b>
-        </p>
-      )}
-      <Tiles all={all} ungraded={ungraded} />
-      <Attention all={all} ungraded={ungraded} />
-      <Grades all={all} before={before} />
+      <Attention concerns={concerns} ungraded={ungraded} hasGaps={hasGaps} />
+      <Tiles all={all} concerns={concerns} ungraded={ungraded} />
+      <Grades all={all} before={before} concerns={concerns} />
       <Points all={all} />
       <HoursTable hours={hours} />
-      <Hardest all={played} />
-      <Mistakes all={all} />
+      <Hardest all={all} isWhole={isWhole} />
+      <Mistakes all={all} isWhole={isWhole} />
       <HeatMap all={played} />
       <SimilarSection {...similar} />
       <Settings {...manifest} />
     </>,
+    script,
   );
 }
 
-interface AttentionProps extends ClassProps {
-  readonly ungraded: readonly string[];
-}
-
-function Tiles({ all, ungraded }: AttentionProps) {
+function Tiles({ all, concerns, ungraded }: ClassProps & Omit<AttentionProps, 'hasGaps'>) {
+  const count = all.length === 1 ? 'submission' : 'submissions';
   const tiles = [
-    [all.length, all.length === 1 ? 'submission' : 'submissions'],
-    [`${median(all.map(percentOf))} %`, 'median score'],
-    [all.filter(({ results }) => results.earned === results.points).length, 'with all points'],
-    [all.filter((one) => concernsOf(one).length > 0).length + ungraded.length, 'need attention'],
+    [all.length, ungraded.length === 0 ? count : `of ${all.length + ungraded.length} graded`],
+    [all.length === 0 ? '–' : `${median(all.map(percentOf))} %`, 'median score'],
+    [all.filter((one) => percentOf(one) === 100).length, 'with all points'],
+    [concerns.size + ungraded.length, 'need attention'],
   ];
   return (
     <ul class="tiles">
@@ -87,33 +86,6 @@ function Tiles({ all, ungraded }: AttentionProps) {
         </li>
       ))}
     </ul>
-  );
-}
-
-function Attention({ all, ungraded }: AttentionProps) {
-  const groups = byConcern(all);
-  if (groups.length + ungraded.length === 0) return null;
-  return (
-    <>
-      <h2 id="attention">Needs attention</h2>
-      <ul class="plain">
-        {ungraded.length > 0 && (
-          <li>
-            <b>{`${ungraded.length} × not graded yet, add --resume`}</b>: {ungraded.join(', ')}
-          </li>
-        )}
-        {groups.map(([concern, members]) => (
-          <li>
-            <b>{`${members.length} × ${concern}`}</b>:{' '}
-            <Separated by=", ">
-              {members.map((one) => (
-                <SubmissionLink to={one} />
-              ))}
-            </Separated>
-          </li>
-        ))}
-      </ul>
-    </>
   );
 }
 

@@ -24,6 +24,8 @@ export interface SimilarCode {
   readonly groups: readonly SimilarGroup<StoredSubmission>[];
   /** All listed pairs. The first has the page `similar/1.html`, and so on. */
   readonly pairs: readonly SimilarPair<ReportedCode>[];
+  /** The number of submissions with enough code to compare. */
+  readonly compared: number;
   /** The submissions that run, but have too little code to compare, or code that takes too long to read. */
   readonly notCompared: readonly StoredSubmission[];
   /** The number of submissions with fingerprints of all their files, and without stored code. */
@@ -42,6 +44,7 @@ export function similarCode(
     ofEarlier,
     groups,
     pairs: [...ofEarlier, ...groups.flatMap(({ pairs }) => pairs)],
+    compared: all.filter(isComparable).length,
     notCompared: all.filter((one) => !isComparable(one) && problemOf(one) === null),
     withoutCode: [...all, ...earlier].filter(({ coversAllFiles }) => coversAllFiles).length,
   };

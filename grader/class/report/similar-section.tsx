@@ -10,6 +10,7 @@ export function SimilarSection({
   ofEarlier,
   groups,
   pairs,
+  compared,
   notCompared,
   withoutCode,
 }: SimilarCode) {
@@ -18,7 +19,7 @@ export function SimilarSection({
       <h2 id="similar">Similar code</h2>
       <p>
         {pairs.length === 0
-          ? 'No two submissions have similar code.'
+          ? describeNoPairs(compared)
           : 'The percentage shows how much code is shared. Names, comments, layout and the code of the skeleton do not count. Each pair links to the two submissions side by side. Read both before you draw a conclusion.'}
       </p>
       <ul class="plain">
@@ -46,6 +47,12 @@ export function SimilarSection({
       )}
     </>
   );
+}
+
+function describeNoPairs(compared: number): string {
+  return compared < 2
+    ? 'Fewer than two submissions have enough code to compare them with each other.'
+    : `No two students have similar code in the ${compared} submissions that were compared.`;
 }
 
 function CopiesOfReference({ all }: ClassProps) {

@@ -4,13 +4,13 @@ import { sum } from '../../base/sum.ts';
 import { keepsPoints, type ScenarioGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { labOf } from '../formats/results.ts';
-import { labsOf, percentOf } from './report-data.ts';
+import { labsOf, percentOf, shareInPercent } from './report-data.ts';
 
 /** Returns the points of each lab, and what the class earned. */
 export function pointsByLab(all: readonly StoredSubmission[]): readonly LabFigures[] {
   return labsOf(all).map(({ id, title, points }) => {
     const earned = all.map(({ results }) => labOf(results, id)?.earned ?? 0);
-    const full = earned.filter((one) => one === points).length;
+    const full = earned.filter((one) => one > 0 && one === points).length;
     return { name: `${id} ${title}`, points, mean: mean(earned), median: median(earned), full };
   });
 }
@@ -56,7 +56,7 @@ export function hardestScenarios(all: readonly StoredSubmission[]): readonly Pas
   return labsOf(all)
     .flatMap((lab) => lab.scenarios)
     .map(({ id, name, title }) => {
-      const percent = Math.round((100 * passesIn(id, all)) / all.length);
+      const percent = shareInPercent(passesIn(id, all), all.length);
       return { id, name, title, percent };
     })
     .filter(({ percent }) => percent < 100)

@@ -12,7 +12,8 @@ export const STYLE = `
 body { font: 15px/1.5 system-ui, sans-serif; color: var(--ink); background: var(--paper);
   margin: 0 auto; padding: 2rem 1.5rem 4rem; max-width: 80rem; }
 h1 { font-size: 1.6rem; margin: 0; } h2 { font-size: 1.2rem; margin: 2.5rem 0 .6rem; }
-h3 { font-size: 1rem; margin: 1.4rem 0 .3rem; } p { margin: .3rem 0 .8rem; max-width: 50rem; }
+#attention { margin-top: 1.2rem; } h3 { font-size: 1rem; margin: 1.4rem 0 .3rem; } p { margin: .3rem 0 .8rem; max-width: 50rem; }
+h1, h2, p, li { overflow-wrap: anywhere; }
 a { color: var(--link); } .quiet { color: var(--quiet); }
 nav { margin: .8rem 0; } nav a { margin-right: 1.2rem; white-space: nowrap; }
 .tiles { display: flex; flex-wrap: wrap; gap: .7rem; margin: 1.2rem 0; padding: 0; list-style: none; }
@@ -23,8 +24,9 @@ ul.plain > li { border-top: 1px solid var(--line); padding: .45rem 0; }
 ul.plain > li:has(> div) { display: grid; grid-template-columns: 7rem 1fr; }
 table { border-collapse: collapse; } .wide { overflow: auto; }
 th, td { padding: .25rem .7rem; text-align: left; vertical-align: top; border-bottom: 1px solid var(--line); }
-tbody th { font-weight: normal; } td.n, .texts, #grades th, .spread th { white-space: nowrap; }
+tbody th { font-weight: normal; } td.n, .texts, #grades thead th, .spread th { white-space: nowrap; }
 #grades tr > :first-child { position: sticky; left: 0; background: var(--paper) padding-box; }
+#grades tbody th a { display: block; width: max-content; max-width: min(20rem, 32vw); overflow-wrap: anywhere; }
 .n { text-align: right; font-variant-numeric: tabular-nums; } td.bar { min-width: 6rem; } td.remark { color: var(--quiet); font-size: .85rem; min-width: 20rem; }
 thead th { font-size: .85rem; color: var(--quiet); font-weight: 600; vertical-align: bottom; }
 th button { font: inherit; color: inherit; background: none; border: 0; padding: 0; cursor: pointer; text-align: inherit; }
@@ -32,6 +34,7 @@ th button:hover { text-decoration: underline; }
 th[aria-sort=ascending] button::after { content: " ▲"; } th[aria-sort=descending] button::after { content: " ▼"; }
 .spread td { width: 18rem; }
 .bar { background: linear-gradient(var(--bar), var(--bar)) no-repeat left bottom / var(--part-of-all) 4px; }
+#search output { white-space: nowrap; }
 #search input { font: inherit; padding: .3rem .6rem; width: min(22rem, 100%); color: inherit;
   background: var(--card); border: 1px solid var(--line); border-radius: .4rem; }
 .map { border-collapse: separate; border-spacing: 1px; font-size: 12px; }
@@ -47,14 +50,15 @@ div:has(> .map) { max-height: 85vh; border: 1px solid var(--line); border-radius
 .map thead a { writing-mode: vertical-rl; transform: rotate(180deg); max-height: 11rem; overflow: hidden;
   text-overflow: ellipsis; color: inherit; text-decoration: none; }
 .map tbody th { position: sticky; left: 0; } .map tbody th.lab { font-weight: bold; padding-top: .6rem; }
-.map tr:target th { background: var(--part); }
+.map tr { scroll-margin-top: 13rem; }
+.map tr:target th, .map .chosen th, #grades .chosen > :first-child, span:target { background: var(--part); }
 td.pass { font-size: 0; }
 .pass, .habit { background: var(--pass); } .part { background: var(--part); }
 .fail { background: var(--fail); } .none { background: var(--none); }
 .key { max-width: none; } .key b { display: inline-block; min-width: 1.4em; text-align: center; font-weight: normal; }
 .key span { margin-right: 1rem; white-space: nowrap; }
 section { border-top: 1px solid var(--line); padding: .8rem 0; scroll-margin-top: 1rem; }
-section:target { background: var(--card); }
+section:target, section:has(:target) { background: var(--card); }
 mark { display: block; color: inherit; background: var(--part); } mark a { color: inherit; }
 mark:target { outline: 3px solid var(--link); outline-offset: -3px; }
 .sides { display: grid; grid-template-columns: 1fr 1fr; gap: 1rem; }

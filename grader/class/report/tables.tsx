@@ -5,6 +5,7 @@ import { lossLines } from '../../run/report/losses.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { AUDIENCES } from '../formats/audience.ts';
 import { labOf } from '../formats/results.ts';
+import type { ClassConcerns } from './attention.tsx';
 import {
   BarCell,
   type ClassProps,
@@ -15,7 +16,6 @@ import {
 } from './elements.tsx';
 import { type Hours, hoursByLab } from './hours.ts';
 import {
-  concernsOf,
   type EarlierResults,
   earlierSubmission,
   labsOf,
@@ -24,10 +24,12 @@ import {
 } from './report-data.ts';
 import { histogram, pointsByLab } from './statistics.ts';
 
-export function Grades({
-  all,
-  before,
-}: ClassProps & { readonly before: readonly EarlierResults[] }) {
+interface GradesProps extends ClassProps {
+  readonly before: readonly EarlierResults[];
+  readonly concerns: ClassConcerns;
+}
+
+export function Grades({ all, before, concerns }: GradesProps) {
   const labs = labsOf(all);
   const heads = [
     ...before.map(({ name }) => name),
@@ -44,10 +46,11 @@ export function Grades({
       <p id="search" hidden>
         <label>
           Find students <input type="search" />
-        </label>
+        </label>{' '}
+        <output />
       </p>
       <div class="wide">
-        <table class="sorted" id="grades">
+        <table id="grades">
           <thead>
             <tr>
               <th>student</th>
@@ -58,7 +61,7 @@ export function Grades({
           </thead>
           <tbody>
             {all.map((one) => (
-              <GradeRow one={one} labs={labs} before={before} />
+              <GradeRow one={one} labs={labs} before={before} concerns={concerns.get(one) ?? []} />
             ))}
           </tbody>
         </table>
@@ -71,14 +74,15 @@ interface GradeRowProps {
   readonly one: StoredSubmission;
   readonly labs: readonly LabGrade[];
   readonly before: readonly EarlierResults[];
+  readonly concerns: readonly string[];
 }
 
-function GradeRow({ one, labs, before }: GradeRowProps) {
+function GradeRow({ one, labs, before, concerns }: GradeRowProps) {
   const progress = before
     .map((grading) => earlierSubmission(one, grading))
     .map((earlier) => (earlier === undefined ? '' : `${percentOf(earlier)} %`));
   return (
-    <tr>
+    <tr data-submission={one.id}>
       <th scope="row">
         <SubmissionLink to={one} />
       </th>
@@ -95,7 +99,7 @@ function GradeRow({ one, labs, before }: GradeRowProps) {
         </Separated>
       </td>
       <td class="remark">
-        {concernsOf(one).join('; ')}
+        {concerns.join('; ')}
         {problemOf(one) === null && one.results.labs.map((lab) => <Losses lab={lab} />)}
       </td>
     </tr>

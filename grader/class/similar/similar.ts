@@ -33,14 +33,15 @@ export const FINGERPRINTS_MIN = 40;
 /** The maximum number of pairs that a group lists. A group of 2,000 equal Rafts has two million. */
 const PAIRS_LISTED = 12;
 
-/** Returns all groups. The group with the most similar pair comes first. */
-export function similarGroups<One extends Fingerprinted>(
+/** Returns all groups, beginning with the most similar pair. Two submissions of one student are no pair. */
+export function similarGroups<One extends Authored>(
   all: readonly One[],
 ): readonly SimilarGroup<One>[] {
   const groupOf = new Map<One, GrowingGroup<One>>();
   const groupWith = (member: One) =>
     groupOf.get(member) ?? { members: [member], pairs: [], rest: 0 };
   for (const pair of similarPairs(all)) {
+    if (haveSameAuthor(pair.one, pair.other)) continue;
     const [group, other] = [groupWith(pair.one), groupWith(pair.other)];
     // A similar pair joins the groups of its two submissions.
     if (group !== other) {
@@ -116,11 +117,12 @@ export function copiesOfEarlier<One extends Authored>(
 }
 
 interface Authored extends Fingerprinted {
-  readonly people: readonly Person[];
+  /** Absent if the authors are unknown. */
+  readonly people?: readonly Person[];
 }
 
-function haveSameAuthor(one: Authored, other: Authored): boolean {
-  return one.people.some((person) => other.people.some((known) => isSamePerson(person, known)));
+function haveSameAuthor({ people = [] }: Authored, other: Authored): boolean {
+  return people.some((person) => other.people?.some((known) => isSamePerson(person, known)));
 }
 
 /** Returns the percentage of the smaller set that is also in the larger one. */

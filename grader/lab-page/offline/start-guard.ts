@@ -2,8 +2,10 @@
  * Watches the start of the lab page. If the lab does not appear, it says why, and offers the stored work. This script
  * stands in the page's HTML, so it needs no request.
  */
+
 import { saveFile } from '../../viewer/save-file.ts';
 import { zipWork } from '../files/download.ts';
+import { ownZip } from '../files/own-zip.ts';
 import { WorkStore } from '../files/work-store.ts';
 
 /** After this time, a request may have stalled. The lab can still start later. */
@@ -72,7 +74,7 @@ function storedFiles(): readonly DownloadOffer[] {
     const store = new WorkStore(window);
     const work = store.peekWork();
     const file = (): File =>
-      typeof work === 'string' ? new File([work], 'raft.json') : zipWork(work);
+      typeof work === 'string' ? new File([work], 'raft.json') : ownZip(work);
     if (work !== '') offers.push(['Download my work', file]);
     const earlier = store.earlier().flatMap(({ time, files }) => {
       const folder = new Date(time).toISOString().replaceAll(':', '-');

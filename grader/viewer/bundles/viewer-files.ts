@@ -11,12 +11,13 @@ import type { Flight } from '../recorder/flight.ts';
 import { browserBundle } from './browser-bundle.ts';
 import { htmlPage, integrityOf } from './html-page.ts';
 
-/** The scripts of the viewer: pages, and the worker of the playground. */
+/** The scripts of the viewer: pages, the worker of the playground, and the script of the class report. */
 export const VIEWER_FILES = [
   'grader/viewer/recorder/recorder.tsx',
   'grader/viewer/playground/playground.tsx',
   'grader/viewer/cluster/cluster.tsx',
   'grader/viewer/playground/playground-worker.ts',
+  'grader/class/report/table-script.ts',
 ] as const;
 type ViewerFile = (typeof VIEWER_FILES)[number];
 
