@@ -86,6 +86,24 @@ withBrowser('the code in a picture', () => {
     expect(await isInView(named, page.getByRole('button', { name: 'Next event' }))).toBe(true);
   });
 
+  it('begins with the handler in each event that the report does not blame', async () => {
+    const page = await onLaptop(await picture(GRANTS_NONE));
+    const first = page.locator('.event-code summary b').first();
+    const handlers = new Set<string | null>();
+    await page.keyboard.press('Home');
+    for (let step = 0; step < 12; step++) {
+      const isBlamed = (await page.locator('.event-code > p').count()) > 0;
+      if (!isBlamed && (await first.count()) > 0) {
+        handlers.add(await first.textContent());
+        expect(await isInView(first)).toBe(true);
+      }
+      await page.keyboard.press('ArrowRight');
+    }
+    expect(handlers.size).toBeGreaterThan(1);
+    for (const name of handlers)
+      expect(name).toMatch(/^(handle[A-Z]\w+|\w+Timeout|restart|clientRequest)$/);
+  });
+
   it('leads to a called function and back, by keyboard', async () => {
     const page = await onLaptop(await picture(GRANTS_ALL));
     const call = page.locator('li.ran a').first();
