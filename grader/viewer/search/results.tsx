@@ -31,7 +31,7 @@ function showResults(): void {
   document.getElementById('tsd-search-status')?.replaceChildren(...status);
   field.removeAttribute('aria-activedescendant');
   render(
-    hits.map((hit) => <Result key={`${field.value} ${hit.url}`} {...hit} />),
+    hits.map((hit) => <Result key={`${field.value} ${hit.url} ${hit.heading}`} {...hit} />),
     list,
   );
   list.scrollTop = 0;
@@ -49,7 +49,7 @@ function Result(hit: SectionHit) {
       );
   return (
     <a
-      id={`result-${url}`}
+      id={encodeURI(`result-${url} ${heading}`)}
       role="option"
       href={`${document.documentElement.dataset['base']}${url}`}
       tabIndex={-1}

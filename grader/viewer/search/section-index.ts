@@ -2,8 +2,10 @@
  * The site's full-text search, which finds the sections that answer a question. It compares words by their stems, so
  * "elected" finds "election".
  */
+
 import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
+import { spellingOf } from './spelling.ts';
 
 /** The text under one heading. */
 export interface SiteSection {
@@ -20,11 +22,11 @@ export interface SectionHit extends SiteSection {
   readonly terms: readonly string[];
 }
 
-/** A scenario such as 2B.10, a section such as 5.4.2, or a compound such as pre-vote, is one word. */
-export const WORD = /(\w+(?:\.\d+|-\w+)*)/g;
+/** A scenario such as 2B.10, a section such as §5.4.2, Figure 2, or a compound such as pre-vote, is one word. */
+export const WORD = /([Ff]igure \d+|§?\w+(?:\.\d+|-\w+)*)/g;
 /** Words that the search ignores. Many are common in questions but rare on the site, and would outweigh the topic. */
 const STOP_WORDS = new Set(
-  `a about actually also an and any are as at be because been being between but by can could couldn did didn do does doesn
+  `§ a about actually also an and any are as at be because been being between but by can could couldn did didn do does doesn
   don even ever for from had happen happened happens has have how however i if in into is isn it its just may me mean
   might my of on or really s should shouldn so some such t that the their them then there these they this those to was we
   were what when where whether which why will with would wouldn you`.split(/\s+/),
@@ -47,18 +49,26 @@ const SYNONYMS = new Map(
 );
 /** The pages that explain Raft come first, and catalogues and modules last. Other addresses have the weight 1. */
 const WEIGHTS: readonly (readonly [RegExp, number])[] = [
-  [/^labs\/questions/, 3],
+  [/^(labs\/questions|playground)/, 3],
   [/^(reference|service|stories|labs)\//, 2],
   [/^(api\/|kit\/(mutants|wrong-services)|specification\/(raft|.*-tla))/, 0.5],
 ];
+/** Multiplies the score of a section for each two neighbouring words of the query that its heading has in that order. */
+const PHRASE = 2;
 /** Multiplies the score of a section if the query is exactly one of its names, such as "Figure 8". */
 const NAMED = 20;
+/** Matches the ways to cite the paper, such as `Fig. 2` and `section 5.2`. The group is set for a figure. */
+const CITING = /(?:\b(fig)(?:ure|\.)?|\bsection|§) ?(?=\d)/gi;
+/** Matches the pages on which a heading is a question or a term, and the text its answer. */
+const ANSWERS = /^labs\/(questions|glossary)/;
+/** Matches a section of the paper, such as `§5.4.2`, but none of the dissertation. */
+const PAPER_SECTION = /(?<!dissertation )§\d+(?:\.\d+)*/g;
 /** Matches a query that is one word in lower case, such as `snapshot`. */
 const PLAIN_WORD = /^[a-z]+ ?$/;
 /** Matches a title up to the end of its first number (`Figure 8`), or one that is an identifier (`commitIndex`). */
 const NAME_IN_TITLE = /^.*?\d[\w.]*|^\w+[A-Z]\w*$/;
-/** Matches where a compound splits: the hyphen in `pre-vote`, or the place before the capital in `commitIndex`. */
-const PART_BOUNDARY = /-|(?<=[a-z])(?=[A-Z])/;
+/** Matches where a compound splits: the hyphen in `pre-vote`, the space in `Figure 2`, or the place after a `§` or before the capital in `commitIndex`. */
+const PART_BOUNDARY = /[- ]|(?<=§)|(?<=[a-z])(?=[A-Z])/;
 /** Matches a sentence of up to about 200 characters. Of a longer one, it matches a piece of whole words. */
 const SENTENCE = /\S.{0,200}?[.?] |\S.{0,200}\S*/g;
 /** Matches a text that is too long. The group is its first 200 characters, up to the end of a word. */
@@ -80,17 +90,29 @@ export function indexSections(all: readonly SiteSection[]): (query: string) => S
   );
   const names = all.map(namesOf);
   const weights = all.map(({ url }) => WEIGHTS.find(([start]) => start.test(url))?.[1] ?? 1);
-  return (query) => {
+  const headings = all.map(({ page, heading }) => ` ${stemsOfWords(heading || page).join(' ')} `);
+  const isKnown = (word: string, prefix = false): boolean =>
+    stemsIn(word).every(
+      (stem) => index.search(stem, { prefix, tokenize: (term) => [term] }).length > 0,
+    );
+  const spell = spellingOf(all.map(({ page, heading, text }) => `${page} ${heading} ${text}`));
+  return (typed) => {
+    const cited = typed.replace(CITING, (_, figure) => (figure ? 'Figure ' : '§'));
+    const query = cited.replace(WORD, (word, _, at: number) => {
+      // The user may still be typing the last word.
+      const isLast = at + word.length === cited.length;
+      return isKnown(word, isLast) ? word : spell(word);
+    });
+    const stems = stemsOfWords(query);
+    const pairs = stems.slice(1).map((stem, at) => ` ${stems[at]} ${stem} `);
+    const isLastWhole = isKnown(query.match(WORD)?.at(-1) ?? '');
     // A single word in lower case is not taken as a name: "snapshot" asks for the topic, and "Snapshot" for the type.
     const name = PLAIN_WORD.test(query) ? null : normalize(query);
     const results = index.search(query, {
       tokenize: (text) => text.match(WORD) ?? [],
       // A word with a hyphen is also searched by its parts. Any other word is searched only as a whole.
       processTerm: (word) => (word.includes('-') ? stemsIn(word) : stemsIn(word)[0]),
-      // The user may still be typing the last word.
-      prefix: (term, at, terms) => at === terms.length - 1 && term.length > 2,
-      // A long word may have one wrong letter.
-      fuzzy: (term) => (term.length > 7 ? 1 : false),
+      prefix: (term, at, terms) => at === terms.length - 1 && term.length > 2 && !isLastWhole,
       // `d` is the least score for a word that occurs at all. With its default, a long page would win because it has
       // all words somewhere.
       bm25: { k: 1.2, b: 0.6, d: 0 },
@@ -98,22 +120,33 @@ export function indexSections(all: readonly SiteSection[]): (query: string) => S
       boostTerm: (term) => (term === 'raft' ? 0.1 : 1),
       boostDocument: (id) => {
         const isNamed = name && names[id]?.includes(name);
-        return (weights[id] ?? 1) * (isNamed ? NAMED : 1);
+        const phrases = pairs.filter((pair) => headings[id]?.includes(pair)).length;
+        return (weights[id] ?? 1) * (isNamed ? NAMED : 1) * PHRASE ** phrases;
       },
     });
     return results.slice(0, 10).map(({ id, terms }) => ({ ...(all[id] as SiteSection), terms }));
   };
 }
 
-/** The names of a section: its whole title, and the number or identifier at its start (`2B.10`, `Figure 8`). */
-function namesOf({ page, heading }: SiteSection): readonly string[] {
+/**
+ * The names of a section: its whole title, and the number or identifier at its start (`2B.10`, `Figure 8`). An answer is also
+ * named by its heading, and by the sections of the paper that it cites.
+ */
+function namesOf({ url, page, heading, text }: SiteSection): readonly string[] {
   const start = (heading || page).match(NAME_IN_TITLE) ?? [];
-  return [`${page} ${heading}`, ...start].map(normalize);
+  const isAnswer = ANSWERS.test(url);
+  const cited = isAnswer ? [heading, ...(text.match(PAPER_SECTION) ?? [])] : [];
+  return [`${page} ${heading}`, ...start, ...cited].map(normalize);
 }
 
 /** Reduces a name to its sorted stems, so that case, endings and word order do not matter. */
 function normalize(name: string): string {
   return (name.toLowerCase().match(WORD) ?? []).flatMap(stemsIn).sort().join(' ');
+}
+
+/** One stem for each word that the search does not ignore. */
+function stemsOfWords(text: string): readonly string[] {
+  return (text.match(WORD) ?? []).flatMap((word) => stemsIn(word).slice(0, 1));
 }
 
 /** The stem of a word, and then those of its parts: "commit index" finds `commitIndex`, and "noop" finds "no-op". */
