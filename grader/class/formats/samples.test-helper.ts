@@ -94,7 +94,7 @@ export function unloaded(text = 'raft.ts:1: unexpected end of file'): Results {
 /** Results of a submission with a stub, in which `passing` other scenarios pass. */
 export function withStubs(passing: 0 | 1): Results {
   const first = graded(election, 'not written yet', { text: '`restart` (lab 2A)' });
-  const second = skipIfBasisFailed(graded(again, 'not written yet'), ['2A.1'], [first]);
+  const second = skipIfBasisFailed(graded(again, 'no progress'), ['2A.1'], [first]);
   const others = [graded(few, 'passed')].slice(0, passing);
   return stored([gradeLab(lab('2A', 'Leader election'), [first, second, ...others])]);
 }

@@ -116,7 +116,8 @@ function WithoutReport({ scenarios }: { readonly scenarios: readonly ScenarioGra
 }
 
 function describeCause({ verdict, failure, failedBasis }: ScenarioGrade): string {
-  if (failedBasis !== undefined) return `Not judged, because ${failedBasis} did not pass`;
+  if (verdict === 'not judged' && failedBasis !== undefined)
+    return `Not judged, because ${failedBasis} did not pass`;
   return `${capitalized(verdict)}${failure?.text ? `: ${failure.text}` : ''}`;
 }
 

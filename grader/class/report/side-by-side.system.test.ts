@@ -66,7 +66,7 @@ it('shows all code if an older kit stored no line numbers, and says so', async (
 
 it('escapes the code and the names of students', () => {
   expect(text).toContain('// &lt;/pre>&lt;/mark>&lt;script>');
-  expect(html.match(/<script/g)).toHaveLength(1);
+  expect(html).not.toContain('<script');
   expect(html).not.toContain('<img');
 });
 

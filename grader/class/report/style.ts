@@ -52,6 +52,7 @@ div:has(> .map) { max-height: 85vh; border: 1px solid var(--line); border-radius
 .map tbody th { position: sticky; left: 0; } .map tbody th.lab { font-weight: bold; padding-top: .6rem; }
 .map tr { scroll-margin-top: 13rem; }
 .map tr:target th, .map .chosen th, #grades .chosen > :first-child, span:target { background: var(--part); }
+.chosen th a { color: inherit; }
 td.pass { font-size: 0; }
 .pass, .habit { background: var(--pass); } .part { background: var(--part); }
 .fail { background: var(--fail); } .none { background: var(--none); }

@@ -2,11 +2,13 @@
  * The report on a scenario that has not passed: its verdict, the details of its failed run, and buttons for the run's
  * picture and for hints. `bench` is the state of the whole page (`workbench.ts`).
  */
+
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { isSafetyRule } from '../../checkers/harmless.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import { type FailureDetails, headlineOf, reportParts } from '../../run/report/failure-text.ts';
+import { useAddress } from '../../viewer/addressed-view.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { scenariosPathOf } from '../lab-site.ts';
 import { LinkedText } from './linked-text.tsx';
@@ -138,6 +140,12 @@ function HintStage({ bench, stage }: BenchProps & { readonly stage: readonly str
 function PictureButton({ flight }: { readonly flight: Flight }) {
   const isOpen = useSignal(false);
   const content = useMemo(() => ({ flight }), [flight]);
+  useAddress({
+    fields: () => ({ picture: isOpen.value ? flight.title : undefined }),
+    restore({ picture }) {
+      isOpen.value = picture === flight.title;
+    },
+  });
   const toggle = (): void => {
     isOpen.value = !isOpen.value;
   };
@@ -147,7 +155,13 @@ function PictureButton({ flight }: { readonly flight: Flight }) {
         See the run
       </button>
       {isOpen.value && (
-        <ViewerDialog title="The failed run" content={content} isOpen onClose={toggle} />
+        <ViewerDialog
+          title="The failed run"
+          content={content}
+          isOpen
+          prefix="picture."
+          onClose={toggle}
+        />
       )}
     </>
   );

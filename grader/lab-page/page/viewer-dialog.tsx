@@ -22,8 +22,8 @@ interface ViewerDialogProps {
   readonly content: FrameContent;
   /** A closed dialog keeps its iframe, so that the playground keeps its steps. */
   readonly isOpen: boolean;
-  /** The prefix of the viewer's fields in the page's address. Without one, they are not in it. */
-  readonly prefix?: string;
+  /** The prefix of the viewer's fields in the page's address. */
+  readonly prefix: string;
   onClose(): void;
 }
 

@@ -35,7 +35,7 @@ withBrowser('the addresses of the site', () => {
       await page.getByRole('link', { name: 'Skip to the text' }).press('Enter');
       await expect
         .poll(() => page.url(), { timeout: 100_000 })
-        .toMatch(/#main&scene=3&view=lanes$/);
+        .toMatch(/#main&view=lanes&scene=3$/);
       await page.getByRole('link', { name: 'Next story' }).click();
       await page.goBack();
       await inFrame('.story-place >> text=/^3 of/').waitFor();

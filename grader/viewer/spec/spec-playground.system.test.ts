@@ -92,6 +92,14 @@ withBrowser('the playground of the specification', () => {
       expect(requests.filter((url) => url.includes('grammar'))).toEqual([]);
     });
 
+    it('opens the change that its address names', async () => {
+      const other = await openPage(browser);
+      await other.goto(`${address()}#change=ForgetsItsVote`);
+      await other.locator('p.change').waitFor();
+      expect(await other.getByLabel('Change', { exact: true }).inputValue()).toBe('ForgetsItsVote');
+      await other.close();
+    });
+
     it('shows what breaks after a change by keys', async () => {
       await goTo('VoteFree(s, m) ==');
       await page.keyboard.type(' \\/ TRUE');

@@ -1,8 +1,10 @@
 /** The page on which the user changes a rule of `Raft.tla` and sees what breaks. */
+
 import { useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { placeText } from '../../formal/tla/error.ts';
+import { useAddress } from '../addressed-view.ts';
 import { Cited } from '../paper.tsx';
 import { Counterexample } from './counterexample.tsx';
 import { changedText, definitionsIn } from './definitions.ts';
@@ -33,6 +35,13 @@ function Playground({ examples }: { readonly examples: SpecExamples }) {
     const [first = ''] = Object.keys(chosen.definitions);
     editor.show(definitionsIn(editor.text).get(first)?.line ?? 1);
   };
+  useAddress({
+    fields: () => ({ change: change.value?.name, model: model.value?.title }),
+    restore({ change: name, model: title }) {
+      if (name !== change.value?.name) choose(name ?? '');
+      model.value = models.find((one) => one.title === title) ?? model.value;
+    },
+  });
   return (
     <>
       <header class="fine">
