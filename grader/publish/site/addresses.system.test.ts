@@ -78,6 +78,10 @@ withBrowser('the addresses of the site', () => {
       await page.getByRole('option', { name: /^The playground/ }).click();
       await press('More');
       await inFrame('button:text-is("Copy link")').waitFor();
+      await expect.poll(() => page.url(), { timeout: 100_000 }).toContain('run=');
+      await page.route('**/lab.html', (route) => route.fulfill({ contentType: 'text/html' }));
+      await page.getByRole('link', { name: 'With your own Raft' }).click();
+      await page.waitForURL(/lab\.html#playground=open&run=6\./);
     });
   });
 });
