@@ -76,6 +76,7 @@ withBrowser('two tabs of the lab page', () => {
     for (const page of [one, other]) await openAtEnd(page, 'quorum.ts');
     await one.keyboard.type('// end');
     await other.locator('.cm-line', { hasText: '// end' }).click();
+    await other.keyboard.press('Home');
     await one.keyboard.press('ControlOrMeta+Home');
     await one.keyboard.type('// start ');
     const firstLine = () => other.locator('.cm-line').first().textContent();
