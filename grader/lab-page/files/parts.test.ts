@@ -101,6 +101,14 @@ describe('restoring', () => {
     },
   );
 
+  it('a visit from before lab 2S was begun keeps the module', () => {
+    const browser = new FakeBrowser();
+    browser.open().write('log.ts', 'mine');
+    const work = browser.open();
+    work.write('Specify.tla', 'later');
+    expect(work.restore(work.earlier.value[0] ?? expect.fail(), IN_2S.lab)).toEqual([]);
+  });
+
   it('undoes a reset, except in another part that has new work', () => {
     const work = workWith();
     work.reset();

@@ -199,12 +199,14 @@ export class Work {
 
   /**
    * The work as {@link restore} would leave it. A version restores the part for which it was kept. If it was kept for
-   * several, it restores those of the open lab, and those in which the student has nothing to lose.
+   * several, it restores those of the open lab, and those in which the student has nothing to lose, but never stubs.
    */
   afterRestoring(version: EarlierWork, lab: OpenLab['lab']): SourceFiles {
     const files = this.#files.value;
+    const hasWork = (some: SourceFiles, part: WorkPart): boolean =>
+      !isUntouched(some, part, this.#skeleton);
     const isChosen = (part: WorkPart): boolean =>
-      partsOfLab(lab).includes(part) || isUntouched(files, part, this.#skeleton);
+      hasWork(version.files, part) && (partsOfLab(lab).includes(part) || !hasWork(files, part));
     const parts = version.parts.length === 1 ? version.parts : version.parts.filter(isChosen);
     const restored = withParts(files, { files: version.files, parts }, this.#skeleton);
     // A version from before lab 3 was begun has no service, and gets its stubs.
