@@ -181,14 +181,12 @@ describe('a grading refuses', () => {
     const other = newFolder();
     writeFileSync(join(other, 'thesis.doc'), '');
     expect(await begin({ out: other })).toMatch(/contains other files/);
-    expect(await begin({ out: join(folder, 'results') })).toMatch(
-      /name a folder outside the submissions/,
+    await expect(graded({ out: join(folder, 'results') })).rejects.toThrow(
+      'Name a folder outside it',
     );
     expect(await begin({ folder: newFolder(), out: other })).toMatch(/^no submissions found in /);
     const inFile = join(other, 'thesis.doc/results');
-    expect(await begin({ out: inFile })).toBe(
-      `cannot write results to ${inFile} (ENOTDIR); name another folder`,
-    );
+    await expect(graded({ out: inFile })).rejects.toMatchObject({ code: 'ENOTDIR' });
   });
 });
 

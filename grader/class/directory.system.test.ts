@@ -50,7 +50,7 @@ it('names stay in the grades, and folders with the names of version 0.4.0 open',
   expect(filesOf(out)['report.html']).toContain('"submissions/con/');
   const copy = join(newFolder(), 'copy');
   await rescore(await ResultsDirectory.open(out), copy, {});
-  expect(filesOf(copy)).toEqual(whole);
+  expect(filesOf(copy)).toEqual({ ...whole, 'manifest.json': expect.stringContaining('"path"') });
 });
 
 it('a spreadsheet that has grades.csv open costs no grade', async () => {

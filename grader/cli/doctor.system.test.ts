@@ -9,8 +9,8 @@ it('doctor grades a Raft at all levels, and names the default ones', async () =>
   expect(text.split('\n').filter((line) => /^ {2}\w+: /.test(line))).toEqual([
     '  none: works',
     '  ses: works, default for one submission',
-    '  process: works, default for a class',
-    problem === null ? '  os: works' : `  os: does not work here: ${problem}`,
+    problem === null ? '  process: works' : '  process: works, default for a class',
+    problem === null ? '  os: works, default for a class' : `  os: does not work here: ${problem}`,
   ]);
   expect(text).toMatch(/^Go 1\.\d+\S*: recent enough$/m);
   expect(code).toBe(0);

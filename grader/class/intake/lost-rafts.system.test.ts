@@ -66,9 +66,16 @@ it.each([
   ['30 xyz, 2026 2215', '30 xyz, 2026 2215'],
 ])('the time in a folder name: %s', async (text, submitted) => {
   expect(folderTime(text)).toBe(submitted);
-  const { all, remarks } = await read(onDisk(zipsAt(`1-9 - Al Li - ${text}/a.zip`)));
+  const { all } = await read(onDisk(zipsAt(`1-9 - Al Li - ${text}/a.zip`)));
   expect(all).toMatchObject([{ id: 'Al Li_1-9', submitted }]);
-  expect(remarks.join().includes('Times that cannot be read')).toBe(text === submitted);
+});
+
+it('attempts whose times cannot be read are refused, unless the best one counts', async () => {
+  const folder = onDisk(
+    zipsAt('1-9 - Al - 30 xyz, 2026 2215/a.zip', '1-9 - Al - 1 xyz, 2026 2215/a.zip'),
+  );
+  await expect(read(folder)).rejects.toThrow('the last attempt of Al_1-9 is unknown');
+  expect((await read(folder, { attempt: 'best' })).all).toHaveLength(1);
 });
 
 it('one unambiguous date in a folder name settles the order for the export', async () => {

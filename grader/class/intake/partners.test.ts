@@ -136,6 +136,11 @@ describe('the rows of a worksheet', () => {
     expect(rows).toMatchObject([{ dues: [date(2)], isDraft: false }]);
   });
 
+  it('have the extension of a status that was moved behind the time', async () => {
+    const csv = `${sheet('Email', 'ada@example.edu').replace('\n', ',Status\n').trim()},"Submitted - Extension granted until: ${date(3)}"`;
+    expect(await rowsOf(csv)).toMatchObject([{ dues: [date(3)] }]);
+  });
+
   it('do not count for another assignment', async () => {
     expect(await rowsOf(sheet('Status', 'Submitted'), 201)).toBeUndefined();
   });

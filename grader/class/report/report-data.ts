@@ -13,7 +13,7 @@ import { findPerson, isSamePerson } from '../intake/people.ts';
 export const FAILURES_PAGE = 'failures.html';
 
 /** The remark for a student without a submission, who may be an author of a submission with unclear owners. */
-export const CONTESTED = 'may have handed in a submission that names two students';
+export const CONTESTED = 'may have a part in an upload that does not count for them';
 
 /** An earlier grading of the same class, used to show progress since then. */
 export interface EarlierResults {
