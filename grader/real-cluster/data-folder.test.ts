@@ -155,6 +155,14 @@ describe('a data folder of version 1', () => {
     named.close();
   });
 
+  it("opens with the reference service, until the kit's store has taken it over", async () => {
+    const path = oldFolder();
+    const withReference = () => openDataFolder(path, { ...shape, service: 'reference' });
+    (await withReference()).close();
+    (await openDataFolder(path, shape)).close();
+    await expect(withReference()).rejects.toThrow('--reads majority cannot read. Use --reads log');
+  });
+
   it.each<[string, (path: string) => void]>([
     ['journal is missing', remove('s1/journal')],
     ['is in use by process', edit('lock', () => `${process.pid}\n`)],

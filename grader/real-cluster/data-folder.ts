@@ -7,15 +7,17 @@
  * empty file is always damage. A folder that is refused stays as it is.
  */
 import fs from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { CLAIM, FolderBusy, type FolderLock, lockFolder } from '../base/folder-lock.ts';
 import { visible } from '../run/report/visible.ts';
 import { listFolderSync } from '../sandbox/files/list-folder.ts';
 import { isPlain } from '../sim/json.ts';
+import { adoptJournal } from './adopt-journal.ts';
 import { JOURNAL } from './journal.ts';
 import { CLIENTS_FILE } from './named-clients.ts';
 import { countRecords, type RecordCounts } from './record-counts.ts';
 import { DamagedFile, draftOf, isSystemError, replaceFile, writeRecords } from './record-file.ts';
+import type { ServiceChoice } from './service-choice.ts';
 import { upgradeFolder } from './upgrade-folder.ts';
 
 const MANIFEST = 'cluster.json';
@@ -28,8 +30,8 @@ export class DataFolderError extends Error {}
 /** The facts that must be the same at each start. */
 export interface ClusterShape {
   readonly servers: number;
-  /** The service that wrote the commands and snapshots: the kit's, or that of the submission's `kv.ts`. */
-  readonly service: 'kit' | 'own';
+  /** The service that wrote the commands and snapshots: the kit's store, the reference's, or the submission's. */
+  readonly service: ServiceChoice['kind'];
 }
 
 interface ClusterManifest extends ClusterShape {
@@ -91,6 +93,10 @@ function prepareFiles(path: string, shape: ClusterShape): RecordCounts {
   }
   const least = Object.fromEntries(names.map((name) => [name, manifest.records[name] ?? 0]));
   if (manifest.version < VERSION) upgradeFolder(path, least);
+  if (manifest.service !== shape.service) {
+    countRecords(path, least); // A damaged folder must stay as it is.
+    for (const name of journals) adoptJournal(dirname(join(path, name)));
+  }
   return writeManifest(path, shape, countRecords(path, least)).records;
 }
 
@@ -141,11 +147,15 @@ function parseManifest(file: string): ClusterManifest {
   if (!Number.isInteger(servers) || servers < 1 || servers > 9) {
     throw wrong('servers', 'a number from 1 to 9');
   }
-  if (service !== 'kit' && service !== 'own') throw wrong('service', '"kit" or "own"');
+  if (service !== 'kit' && service !== 'reference' && service !== 'own') {
+    throw wrong('service', '"kit", "reference" or "own"');
+  }
   if (!isPlain(records) || !Object.values(records).every(Number.isInteger)) {
     throw wrong('records', 'an object with a number for each file');
   }
-  return { format, version, servers, service, records };
+  // In version 1, the kit's service was the reference's.
+  const writer = version === 1 && service === 'kit' ? 'reference' : service;
+  return { format, version, servers, service: writer, records };
 }
 
 function requireShape(path: string, kept: ClusterShape, wanted: ClusterShape): void {
@@ -154,11 +164,13 @@ function requireShape(path: string, kept: ClusterShape, wanted: ClusterShape): v
       `${path} belongs to a cluster of ${kept.servers}, not ${wanted.servers}. Use --servers ${kept.servers}, or another folder.`,
     );
   }
-  if (kept.service === wanted.service) return;
+  const canAdopt = kept.service === 'reference' && wanted.service === 'kit';
+  if (kept.service === wanted.service || canAdopt) return;
+  const reader = wanted.service === 'own' ? 'yours' : 'the reference service of --reads majority';
   throw new DataFolderError(
-    kept.service === 'kit'
-      ? `${path} has the data of the kit's service, which yours cannot read. Add --reads log to run the kit's service, or use another folder.`
-      : `${path} has the data of your own service, which the kit's service cannot read. Run your service, without --reads, or use another folder.`,
+    kept.service === 'own'
+      ? `${path} has the data of your own service, which the kit's service cannot read. Run your service, without --reads, or use another folder.`
+      : `${path} has the data of the kit's service, which ${reader} cannot read. Use --reads log to run the kit's service, or use another folder.`,
   );
 }
 

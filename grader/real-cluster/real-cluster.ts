@@ -29,11 +29,11 @@ import {
   type ServerOptions,
 } from './messages.ts';
 import { CLIENTS_FILE, NamedClients } from './named-clients.ts';
-import { homeOf, type RealClient, RealClients } from './real-clients.ts';
+import { type ClientPool, homeOf, type RealClient } from './real-clients.ts';
 import { SLOWNESS } from './real-timer.ts';
 import type { RealRun, RecordedChange } from './recorded-run.ts';
 import { clock } from './recorder.ts';
-import { type ChosenService, failureOf } from './service-choice.ts';
+import { type ChosenService, failureOf, openClients } from './service-choice.ts';
 
 export interface RealClusterOptions {
   /** The Raft. */
@@ -92,7 +92,7 @@ export class RealCluster {
   readonly #options: RealClusterOptions;
   readonly #limits: ClusterLimits;
   /** The clients in this process. No partition affects them. */
-  readonly #clients: RealClients;
+  readonly #clients: ClientPool;
   readonly #named: NamedClients;
   readonly #token = newToken();
   /** The running servers. */
@@ -111,10 +111,10 @@ export class RealCluster {
     this.run = { scenario, seed, attempt: 1, servers, puppets: [], initial: servers };
     this.live = new LiveRun(this.run, SLOWNESS);
     this.#limits = { ...LIMITS, ...options.limits };
-    this.#clients = new RealClients({
+    this.#clients = openClients(options.service, {
       home: PARENT,
       servers,
-      subject: options.service.subject,
+      run: seed,
       send: (packet) => this.#route(packet),
       fail: (error) => {
         const { message } = failureOf(options.service, error);

@@ -83,7 +83,7 @@ export const sandboxOption = (level: SandboxLevel) =>
 export const readsOption = () =>
   new Option(
     '--reads <from>',
-    `run the kit's service instead of yours, with this kind of reads; "memory" can return stale values`,
+    `run the kit's service instead of yours, with this kind of reads; "majority" needs a clone, and "memory" can return stale values`,
   ).choices(['log', 'majority', 'memory']);
 
 export const formatOption = (about: string) =>
