@@ -22,7 +22,7 @@ export function pointsOf(base: LabBase, { rules, lab }: Rescoring): Points {
   const publicOnes = Object.entries(base.points).map(([id, points]) => ({ id, points }));
   const privateOnes = lab.scenarios.filter(({ isPrivate }) => isPrivate);
   const withheld = base.isAllPublic ? 0 : rules.withheld;
-  return pointsIn({ ...rules, withheld }, [...publicOnes, ...privateOnes]);
+  return pointsIn({ ...rules, withheld }, [...publicOnes, ...privateOnes], base.practice);
 }
 
 /** Returns the base of a stored grade. Of several possible ones, it chooses the first that gives the stored points. */
