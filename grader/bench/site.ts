@@ -55,7 +55,11 @@ async function secondsToHomePage(clone: string): Promise<number> {
 async function build(clone: string) {
   await removeCaches(clone);
   const out = join(temporaryFolder(), 'site');
-  const cost = await costOf(process.execPath, [COMMAND, 'site', '--out', out], clone);
+  const cost = await costOf(
+    process.execPath,
+    [COMMAND, 'site', '--for', 'everybody', '--out', out],
+    clone,
+  );
   if (!cost.failed) return { ...cost, runs: await filesOf(join(out, 'runs')) };
   const end = cost.output.trimEnd().split('\n').slice(-10).join('\n');
   throw new UsageError(`The site of ${clone} cannot be built:\n${end}`);

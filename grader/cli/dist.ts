@@ -11,6 +11,8 @@ export function addDist(program: CommandUnknownOpts): void {
       const { replaceKitFolder, writeFiles } = await import('../output/folder.ts');
       const { leaksAmong } = await import('../publish/handout/leaks.ts');
       const { packageContent } = await import('../publish/handout/package.ts');
+      const { refuseWorkInSkeleton } = await import('./common/own-work.ts');
+      await refuseWorkInSkeleton();
       // Standard output belongs to npm, which prints the name of the tarball there.
       console.error('Building the package, and searching it for parts of the solution.');
       const files = await packageContent();

@@ -49,6 +49,8 @@ function addGradescope(group: CommandUnknownOpts): void {
     .addHelpText('after', '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A')
     .action(
       async ({ out, lab = [], leaderboard = false, course: courseFlag, language, ...options }) => {
+        const { refuseWorkInSkeleton } = await import('./common/own-work.ts');
+        await refuseWorkInSkeleton();
         const { autograderZip } = await import('../publish/handout/autograder.ts');
         const { OutputFile } = await import('../output/file.ts');
         const { selectLabs } = await import('./common/selection.ts');
@@ -99,6 +101,8 @@ docs/teachers/autograders.md has all steps.`,
       const { refuseLeaks } = await import('./init.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { publicCourseText } = await import('../grade/course/public-part.ts');
+      const { refuseWorkInSkeleton } = await import('./common/own-work.ts');
+      await refuseWorkInSkeleton();
       const applied = await openCourse(courseFlag);
       const selected = selectLabs({ lab, from: labsOnOffer(applied, { lab }) });
       const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
@@ -117,12 +121,14 @@ docs/teachers/autograders.md has all steps.`,
 function addSubjects(group: CommandUnknownOpts): void {
   group
     .command('subjects')
-    .description('Write the Rafts of lab 2T to a file, so that the lab can run without reference/.')
+    .description('Write the Rafts of lab 2T to a file, so that the lab can run without a clone.')
     .argument('[file]', 'JSON file to write', inProject('out/panel.json'))
     .addHelpText('after', '\nExample:\n  npx raft-lab kit subjects subjects.json')
     .action(async (file) => {
       if (IS_PACKAGE) throw needsClone('raft-lab kit subjects');
-      const { makeSubjects } = await import('../mutants/test-subjects.ts');
+      const { refuseWorkInSkeleton } = await import('./common/own-work.ts');
+      await refuseWorkInSkeleton();
+      const { makeSubjects } = await import('../publish/handout/subjects.ts');
       const { subjectsText } = await import('../practice/own-scenarios/test-subjects.ts');
       const { OutputFile } = await import('../output/file.ts');
       const out = new OutputFile(file, { inputs: [], makesFolder: true });

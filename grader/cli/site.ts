@@ -8,12 +8,13 @@ export function addSite(program: CommandUnknownOpts): void {
   const folder = inKit('out/site');
   program
     .command('site')
-    .description('Build a website of the reference, and of all guides.')
+    .description('Build a website of the labs and guides, with or without the reference.')
     .option('--out <folder>', `new or empty folder (default: "${folder}", which it replaces)`)
     .addOption(
-      new Option('--for <audience>', 'who reads the site; "students" leaves out the solution')
-        .choices(['everybody', 'students'])
-        .default('everybody' as const),
+      new Option(
+        '--for <audience>',
+        'who reads the site; "everybody" gets the solution (default: "students", but "everybody" for --serve without --out)',
+      ).choices(['everybody', 'students']),
     )
     .option(
       '--serve',
@@ -35,7 +36,8 @@ export function addSite(program: CommandUnknownOpts): void {
       `
 Examples:
   npx raft-lab site --serve
-  npx raft-lab site --for students --out ../raft-site`,
+  npx raft-lab site --out ../raft-site
+  npx raft-lab site --for everybody --out ../site-with-solution`,
     )
     .action(async (options) => {
       const { runSite } = await import('./servers/run-site.ts');

@@ -5,6 +5,8 @@ import type { TestSubjects } from '../practice/own-scenarios/test-subjects.ts';
 import { play } from '../run/play.ts';
 import { load } from '../sandbox/load/load.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
+import { SEED } from '../testing/seed.test-helper.ts';
+import { CORRECT_SUBJECTS } from './subject-edits.ts';
 import { buildSubjects, ofKind } from './test-subjects.test-helper.ts';
 
 /** The first scenario of labs 2A and 2B that fails on a Raft without the properties of the grader. */
@@ -26,6 +28,18 @@ describeSlow('lab 2T', () => {
     it('has only wrong Rafts that a scenario can expose by itself', () => {
       const hidden = ofKind('wrong').filter((raft) => exposedBy(raft) === null);
       expect(hidden.map(({ id }) => id)).toEqual([]);
+    });
+
+    it.each(Object.keys(CORRECT_SUBJECTS))('%s passes labs 2A and 2B', (id) => {
+      const { bundle } = ofKind('right').find((raft) => raft.id === id) ?? expect.fail(id);
+      const subject = load(bundle);
+      const failures = [lab2A, lab2B].flatMap(({ scenarios, properties }) =>
+        scenarios
+          .filter(({ search }) => search === undefined)
+          .map((scenario) => play({ scenario, seed: SEED, subject, properties }))
+          .filter(({ verdict }) => verdict !== 'passed'),
+      );
+      expect(failures.map(({ scenario, text }) => `${scenario}: ${text}`)).toEqual([]);
     });
   });
 });

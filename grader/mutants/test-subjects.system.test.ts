@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { buildFile, buildProgram } from '../grade/build.ts';
+import { buildProgram } from '../grade/build.ts';
+import { compileScenarios } from '../practice/own-scenarios/compile.ts';
 import { runStudentTests, type TestRun } from '../practice/own-scenarios/run-tests.ts';
 import { scoreLines, scoreOf, testRunLines } from '../practice/own-scenarios/score.ts';
 import { readSubjects, subjectsText } from '../practice/own-scenarios/test-subjects.ts';
@@ -23,10 +24,15 @@ describe('the subjects', () => {
     expect(readSubjects('no JSON')).toBe(null);
   });
 
-  it('has enough correct Rafts that a scenario that rejects everything earns nothing', () => {
+  it('are ten correct and twenty wrong Rafts', () => {
     expect(ofKind('right').length).toBe(10);
     expect(ofKind('wrong').length).toBe(20);
     expect(new Set(subjects.rafts.map(({ id }) => id)).size).toBe(30);
+  });
+
+  it('have nothing of the labs after 2B', () => {
+    const later = /persist|restore|PreVote|conflictIndex|lastIncluded|"configuration"/;
+    expect(subjects.rafts.filter(({ bundle }) => later.test(bundle.code))).toEqual([]);
   });
 
   it('has no line, no comment and no function name of the reference', () => {
@@ -89,10 +95,8 @@ async function withWorkedScenario(): Promise<string> {
 describe('the example, with the scenario of the handout,', () => {
   it('exposes some wrong Rafts and rejects no correct one', { tags: 'renew' }, async () => {
     const program = await buildProgram('grader/practice/own-scenarios/worker.ts');
-    const source = await withWorkedScenario();
-    const { path: tests } = await buildFile(source);
-    const options = { subjects, program, tests, source };
-    const run = await runStudentTests(options);
+    const script = await compileScenarios(await withWorkedScenario());
+    const run = await runStudentTests({ subjects, program, script, sandbox: 'process' });
     const { rafts, setAside } = run;
     expect(setAside).toEqual([]);
     const rejected = rafts.filter(({ rejections }) => rejections.length > 0);

@@ -1,67 +1,40 @@
 /**
- * The test subjects of lab 2T: some public mutants and variants, as minified code.
+ * The test subjects of lab 2T: edits of the model solution of lab 2B, as minified code. Students get them, so they have
+ * nothing of the reference, and nothing of a later lab.
  *
  * A scenario can expose each of the wrong Rafts by itself, without the properties of the grader. Each of the correct
- * ones is correct in every lab. `test-subjects.system.test.ts` checks both.
+ * ones passes labs 2A and 2B. `test-subjects.exam.test.ts` checks both.
  */
 import type {
   CorrectRaft,
   TestSubject,
   TestSubjects,
 } from '../practice/own-scenarios/test-subjects.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
 import { codeOf } from './mutation-test.ts';
+import { CORRECT_SUBJECTS, WRONG_SUBJECTS } from './subject-edits.ts';
 import { testedRaft } from './tested-rafts.ts';
 import { variants } from './variants.ts';
 
-/** Variants: behaviour that the paper leaves open and that hasty tests mistake for a bug. */
-const CORRECT = [
-  'reference',
-  'wide-timers',
-  'silent-refusals',
-  'stickiness',
-  'check-quorum',
-  'pre-vote',
-  'noop-at-start',
-  'only-with-heartbeats',
-  'one-entry-a-message',
-  'everything-twice',
-];
-
-/** Mutants of labs 2A and 2B. Some show up in a simple election; others need a schedule such as Figure 8. */
-const WRONG = [
-  'votes-for-everybody',
-  'counts-a-vote-twice',
-  'counts-votes-of-older-terms',
-  'half-is-a-majority',
-  'same-candidate-is-refused',
-  'obeys-an-older-leader',
-  'terms-as-text',
-  'refused-vote-restarts-the-timer',
-  'one-heartbeat-only',
-  'every-append-cuts-the-log',
-  'stale-tail-stays',
-  'term-before-is-not-compared',
-  'longest-log-wins',
-  'any-log-wins',
-  'commits-older-terms-by-counting',
-  'commits-one-short-of-a-majority',
-  'match-index-outlives-the-term',
-  'sorts-indexes-as-text',
-  'commits-what-it-is-told',
-  'one-lost-request-is-the-last',
-];
-
-/** A source map without sources, because students must not see how the reference is organized. */
+/** A source map without sources, because students must not see how the solution is organized. */
 const NO_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
-export async function makeSubjects(): Promise<TestSubjects> {
-  const rafts = [...CORRECT, ...WRONG].map(async (id): Promise<TestSubject> => {
-    const raft = testedRaft(id);
-    const code = await codeOf(raft, { minify: true });
-    const bundle = { ...code, name: 'subjects', sourceMap: NO_MAP, insertions: [] };
-    return { id, kind: raft.kind === 'mutant' ? 'wrong' : 'right', story: raft.story, bundle };
-  });
-  return { version: 1, rafts: await Promise.all(rafts) };
+/** @param solution - A folder with the model solution of lab 2B. */
+export async function editedSubjects(solution: string): Promise<TestSubjects> {
+  const build = async (
+    subject: Omit<TestSubject, 'bundle'>,
+    edits: readonly Edit[],
+  ): Promise<TestSubject> => {
+    const code = await bundle(solution, { edits, minify: true });
+    return { ...subject, bundle: { ...code, name: 'subjects', sourceMap: NO_MAP, insertions: [] } };
+  };
+  const correct = Object.entries(CORRECT_SUBJECTS).map(([id, { story, edits }]) =>
+    build({ id, kind: 'right', story, lacks: 'crashes' }, edits),
+  );
+  const wrong = Object.entries(WRONG_SUBJECTS).map(([id, edits]) =>
+    build({ id, kind: 'wrong', story: testedRaft(id).story }, edits),
+  );
+  return { version: 1, rafts: await Promise.all([...correct, ...wrong]) };
 }
 
 /** The reference and all variants, on which an instructor tests private scenarios. */

@@ -166,9 +166,7 @@ describe('the report of a class', () => {
       { ...stored('ada', perfect()), fingerprints, fromReference: 98 },
       { ...stored('bob', perfect()), fingerprints: Uint32Array.of(), fromReference: 0 },
     ]);
-    expect(html).toMatch(
-      /Similar to the reference or a Raft of lab 2T<\/b> <a [^>]+>ada<\/a> 98 %/,
-    );
+    expect(html).toMatch(/Similar to the reference<\/b> <a [^>]+>ada<\/a> 98 %/);
     expect(html).toMatch(/Not compared, [^:]+: <a [^>]+>bob<\/a>\./);
   });
 

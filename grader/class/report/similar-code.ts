@@ -17,7 +17,7 @@ export interface ReportedCode extends StoredCode {
 }
 
 export interface SimilarCode {
-  /** Copies of the reference. They include copies of lab 2T's Rafts, which differ from it only slightly. */
+  /** Copies of the reference. */
   readonly ofReference: readonly StoredSubmission[];
   /** Copies from earlier classes. */
   readonly ofEarlier: readonly SimilarPair<ReportedCode>[];

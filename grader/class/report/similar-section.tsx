@@ -58,7 +58,7 @@ function describeNoPairs(compared: number): string {
 function CopiesOfReference({ all }: ClassProps) {
   return (
     <li>
-      <b>Similar to the reference or a Raft of lab 2T</b>{' '}
+      <b>Similar to the reference</b>{' '}
       <Separated by=", ">
         {all.map((one) => (
           <>

@@ -41,7 +41,7 @@ export async function fingerprintsOf(
 
 /**
  * Returns the fingerprints of one of the kit's Rafts in every form that students might obtain: source files, and
- * minified bundles with and without the loop guard, as in lab 2T's test subjects.
+ * minified bundles with and without the loop guard, because lab 2T hands out a model solution in that form.
  */
 export async function fingerprintsOfKnown(
   folder: string,

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type TransformOptions, transformSync } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { makeSubjects } from '../../mutants/test-subjects.ts';
+import { writeFiles } from '../../output/folder.ts';
+import { solutionFiles } from '../../publish/handout/solutions/solution.ts';
+import { makeSubjects } from '../../publish/handout/subjects.ts';
 import { scriptOf } from '../../sandbox/compile/bundle.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import * as fingerprints from './fingerprints.ts';
@@ -108,10 +110,12 @@ describe('fingerprints', () => {
     expect(percentShared(copy, new Set(reference))).toBeGreaterThan(SIMILAR_PERCENT);
   });
 
-  it('find the reference in a Raft of lab 2T that was taken out of the test subjects', async () => {
-    const known = new Set(await fingerprintsOfKnown(REFERENCE, skeleton));
+  it('find the model solution in a Raft of lab 2T that was taken out of the test subjects', async () => {
+    const solution = newFolder();
+    await writeFiles(solution, await solutionFiles('2B'));
+    const known = new Set(await fingerprintsOfKnown(solution, skeleton));
     const { rafts } = await makeSubjects();
-    const taken = ['reference', 'pre-vote', 'longest-log-wins'].map(async (id) => {
+    const taken = ['plain', 'asks-again', 'longest-log-wins'].map(async (id) => {
       const code = rafts.find((raft) => raft.id === id)?.bundle.code ?? '';
       const folder = newFolder();
       const uncounted = code

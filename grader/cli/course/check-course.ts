@@ -19,7 +19,7 @@ const NO_RAFTS = [
   'The private scenarios compile, but they were NOT PLAYED. The package has no correct Raft, because students may have it.',
   'To run them, do one of these:',
   '  on the reference and all variants:  node <clone of the kit>/grader/cli/raft-lab.mjs course check',
-  '  on the correct Rafts of lab 2T:       add --subjects <file>, which `kit subjects` writes in a clone',
+  '  on the correct Rafts of lab 2T:     add --subjects <file>, which `kit subjects` writes in a clone (labs 2A and 2B)',
   '  on your own solution:               add --raft <folder>',
 ];
 
@@ -56,9 +56,12 @@ export async function checkCourse(
     progress.clear(),
   );
   const isFair = all.every(({ failed }) => failed.length === 0);
+  print([...all.flatMap(fairnessLines), '']);
+  if (isFair && all.some(({ played }) => played.length === 0)) {
+    print(['The open scenarios were NOT PLAYED. Add --raft <folder>, or run this in a clone.']);
+    return 3;
+  }
   print([
-    ...all.flatMap(fairnessLines),
-    '',
     isFair
       ? `${course.file} is valid. None of these Rafts fails a private scenario.`
       : 'A correct Raft would lose points. Demand only what the paper demands, or drop the scenario.',

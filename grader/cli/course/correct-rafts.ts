@@ -49,7 +49,12 @@ async function inFile(file: string): Promise<CorrectRafts> {
   const rafts = (readSubjects(await read(file))?.rafts ?? [])
     .filter(({ kind }) => kind === 'right')
     .map(
-      ({ id, bundle: code }): CorrectRaft => ({ id, isExtended: false, code: async () => code }),
+      ({ id, lacks, bundle: code }): CorrectRaft => ({
+        id,
+        lacks,
+        isExtended: false,
+        code: async () => code,
+      }),
     );
   if (rafts.length === 0) {
     throw new UsageError(

@@ -71,6 +71,8 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
     return;
   }
 
+  const { refuseWorkInSkeleton } = await import('../common/own-work.ts');
+  await refuseWorkInSkeleton();
   const { findCourse, languageOf } = await import('../common/course.ts');
   const course = await findCourse(options.course);
   const language = options.language ?? languageOf(course);

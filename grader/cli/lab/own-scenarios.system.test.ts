@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { makeSubjects } from '../../mutants/test-subjects.ts';
 import { subjectsText } from '../../practice/own-scenarios/test-subjects.ts';
+import { makeSubjects } from '../../publish/handout/subjects.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { type Printed, raftLab } from '../../testing/run.test-helper.ts';
 
@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const small = join(folder, 'panel.json');
 beforeAll(async () => {
   const { rafts } = await makeSubjects();
-  const few = rafts.filter(({ id }) => ['reference', 'one-heartbeat-only'].includes(id));
+  const few = rafts.filter(({ id }) => ['plain', 'one-heartbeat-only'].includes(id));
   writeFileSync(small, subjectsText({ version: 1, rafts: few }));
 });
 
@@ -29,9 +29,9 @@ const SCENARIO = `{ id: 'T.1', name: 'one', seeds: 1, sometimes: [], setup: () =
     world.watch(5000, { id: 'stays' }, () => world.leader() === first ? null : 'it fell'); } }`;
 
 describe('lab 2T', () => {
-  it('ends with exit code 0 if all points are earned', async () => {
+  it('ends with exit code 0 if every wrong Raft is exposed', async () => {
     const { code, text } = await lab2T(`export const scenarios = [${SCENARIO}];`);
-    expect(text).toMatch(/\nLab 2T: 100 of 100 points\n$/);
+    expect(text).toMatch(/\nLab 2T: 1 of 1 wrong Rafts are exposed, and 0 of 1 correct .*\n$/);
     expect(code).toBe(0);
   });
 
@@ -55,15 +55,24 @@ describe('lab 2T', () => {
     expect(code).toBe(2);
   });
 
-  it('shows the steps of a failed run on one Raft, without points', async () => {
+  it('shows the steps of a failed run on one Raft, without the totals', async () => {
     const text = `export const scenarios = [${SCENARIO}, ${SCENARIO.replace('T.1', 'T.2')}];`;
     const chosen = ['--test', 'T.2', '--raft', 'one-heartbeat-only'];
     const played = await lab2T(text, small, ...chosen);
     expect(played.text).toMatch(/^exposed +wrong one-heartbeat-only, by T\.2$/m);
     expect(played.text).toContain('\n  Last steps:\n');
-    expect(played.text).not.toMatch(/T\.1|reference|points/);
+    expect(played.text).not.toMatch(/T\.1|plain|are exposed/);
     const unknown = await lab2T(text, small, '--raft', 'x');
     expect(unknown.text).toBe('error: There is no Raft x. To see all, leave out --raft.\n');
+  });
+
+  it('lets a file change no other file', async () => {
+    const target = join(folder, 'corrections.csv');
+    const { code, text } = await lab2T(
+      `import { writeFileSync } from 'node:fs'; writeFileSync(${JSON.stringify(target)}, '');`,
+    );
+    expect(text).toContain('scenarios.ts:1: a scenario cannot import node:fs');
+    expect([code, existsSync(target)]).toEqual([2, false]);
   });
 
   it('refuses a file without Rafts', async () => {

@@ -9,7 +9,9 @@ import type { Workers } from '../../practice/round/runner.ts';
 import type { Lab } from '../../run/lab.ts';
 import { checkCompiler } from '../../sandbox/compile/compiler.ts';
 import { announced, printBuildNotes } from '../common/building.ts';
+import { adviceToInit } from '../common/own-work.ts';
 import { withoutRules } from '../common/selection.ts';
+import { print } from '../common/terminal.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { courseWorkers } from './course-workers.ts';
 import { PlainPrinter } from './play-labs.ts';
@@ -56,15 +58,16 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   // The screen of `--watch` can go on to any later lab of the course.
   const workers = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, scenarioCount)));
   await printBuildNotes(folder);
+  const advice = await adviceToInit(folder);
   const running = new AbortController();
   try {
     if (watch) {
-      await watchLabs(choice, { workers, open });
+      await watchLabs(choice, { workers, open, advice });
       return true;
     }
     const printer = new PlainPrinter(open);
     const { onResults } = printer;
-    return await printer.play(
+    const hasPassed = await printer.play(
       new LabRound(choice, {
         workers: announced(workers, printer.progress),
         ...LOCAL_OPTIONS,
@@ -73,6 +76,8 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
         onResults,
       }),
     );
+    if (advice !== null) print(['', advice]);
+    return hasPassed;
   } finally {
     running.abort();
     workers.close();

@@ -13,6 +13,7 @@ import type { SiteAudience } from '../../publish/site/guides.ts';
 import { SiteMaker } from '../../publish/site/make.ts';
 import { SERVE_COMMAND, SITE_ADDRESS, SITE_PORT } from '../../viewer/serving.ts';
 import { openCourse } from '../common/course.ts';
+import { refuseWorkInSkeleton } from '../common/own-work.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';
 import { leakRefusal } from '../init.ts';
@@ -28,7 +29,7 @@ const HOW_TO_SERVE = [
 
 interface SiteFlags {
   readonly out?: string;
-  readonly for: SiteAudience;
+  readonly for?: SiteAudience;
   readonly serve?: boolean;
   readonly port?: number;
   readonly url?: string;
@@ -36,9 +37,17 @@ interface SiteFlags {
   readonly jobs?: number;
 }
 
+/** A site that is written to a folder is for others, so it has the solution only on request. */
+export function audienceOf({ for: named, serve, out }: SiteFlags): SiteAudience {
+  const isForOwnReading = serve === true && out === undefined;
+  return named ?? (isForOwnReading ? 'everybody' : 'students');
+}
+
 /** @param usualFolder - The folder to use without `--out`. It is replaced. */
 export async function runSite(usualFolder: string, flags: SiteFlags): Promise<void> {
-  const { out, for: audience, serve = false, url, jobs } = flags;
+  const { out, serve = false, url, jobs } = flags;
+  const audience = audienceOf(flags);
+  if (audience === 'students') await refuseWorkInSkeleton();
   const applied = await openCourse(flags.course);
   const course = applied === null ? undefined : publicCourse(applied);
   // Without --serve, `port` and `warning` are not used.
@@ -60,7 +69,7 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<vo
   if (servesEarly && named === null) {
     const place = temporaryFolder();
     await serveDraft(await openMaker(place), place);
-    print(['Recorded runs are made when you open them. To publish the site, leave out --serve.']);
+    print(['Recorded runs are made when you open them. To publish a site, leave out --serve.']);
     return;
   }
 
@@ -85,6 +94,8 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<vo
     await startSiteServer(folder, undefined, earlyPort);
   }
   print([`The site is ${folder}. Its stories, playgrounds and lab page need a web server.`]);
+  if (flags.for === undefined)
+    print(['It is for students. To include the solution, add --for everybody.']);
   if (!serve) print(HOW_TO_SERVE);
   else if (early === null) announce(await startSiteServer(folder, undefined, port), warning);
 }

@@ -23,9 +23,9 @@ const DOTS_MAX = 80;
 
 const NEXT = [
   'Next:',
-  '  npx raft-lab lab 2A --watch    write your own Raft in skeleton/',
-  '  npx raft-lab play reference    drive a cluster in your browser',
-  '  npx raft-lab site --serve      read the reference beside the paper and the specification',
+  '  npx raft-lab init ../raft-labs    make a folder in which you write your own Raft',
+  '  npx raft-lab play reference       drive a cluster in your browser',
+  '  npx raft-lab site --serve         read the reference beside the paper and the specification',
 ];
 
 /** Returns true if the reference has all points and the wrong Raft fails. */

@@ -24,6 +24,8 @@ export interface WatchLabsOptions {
   readonly workers: Workers;
   /** Opens the picture of each failure. */
   readonly open: boolean;
+  /** A line that is shown with the first round. */
+  readonly advice?: string | null;
 }
 
 /** Plays the labs after each save, until the user quits. */
@@ -36,17 +38,22 @@ export function watchLabs(choice: LabChoice, options: WatchLabsOptions): Promise
 
 function watchPlainly(
   choice: LabChoice,
-  { workers, open }: WatchLabsOptions,
+  { workers, open, advice = null }: WatchLabsOptions,
   fail: (error: unknown) => void,
 ): void {
   const printer = new PlainPrinter(open);
+  const unshown = advice === null ? [] : ['', advice];
   const rounds = new WatchedRounds(choice, {
     workers: announced(workers, printer.progress),
     onResults: printer.onResults,
     async play(round, first) {
       console.clear(); // It does nothing unless the output is a terminal.
       await printer.play(round, first);
-      print(['', `Waiting for changes in ${choice.folder}. To stop, press Ctrl-C.`]);
+      print([
+        ...unshown.splice(0),
+        '',
+        `Waiting for changes in ${choice.folder}. To stop, press Ctrl-C.`,
+      ]);
       await printer.playMoreSeeds(round);
     },
     onError(error) {
@@ -87,6 +94,7 @@ class WatchScreen {
       language: languageIn(choice.folder),
       serviceLanguage: codeIn(choice.folder, SERVICE_FILE).language,
     };
+    let { advice = null } = options;
     this.#rounds = new WatchedRounds(choice, {
       workers: announced(options.workers, {
         show: (text) => this.#notify(text),
@@ -96,7 +104,8 @@ class WatchScreen {
       onError: (error) => this.#fail(error),
       play: async (round, first) => {
         const view = this.#state.view === 'list' ? 'list' : 'verdict';
-        this.#state = { ...this.#state, view, notice: null };
+        this.#state = { ...this.#state, view, notice: advice };
+        advice = null;
         this.#wantsPicture = options.open;
         await round.play(first);
         await Promise.all([round.typesChecked(), round.playMoreSeeds()]);

@@ -70,7 +70,8 @@ describe.each(DAMAGES)('a program that is %s is no verdict', (_, text, reason) =
   });
 
   it('a worker of lab 2T', async () => {
-    const options = { subjects: { version: 1, rafts: [] }, tests: '', source: '' } as const;
+    const script = { lab: '2T', file: '', code: '', sourceMap: '', insertions: [] };
+    const options = { subjects: { version: 1, rafts: [] }, script, sandbox: 'process' } as const;
     const refusal = await refusalOf(runStudentTests({ ...options, program: fileWith(text) }));
     expect(refusal).toContain('a worker cannot start');
   });

@@ -22,14 +22,14 @@ describeSlow('own scenarios', () => {
     }
 
     it('when it throws', async () => {
-      expect(await fault('world.nothing();')).toBe(
-        'throws TypeError: world.nothing is not a function (mine.ts:3)',
+      expect(await fault('world.nothing();')).toMatch(
+        /^throws TypeError: world.nothing is not a function \(mine.ts:3\)$/,
       );
     });
 
     it('when its setup throws', async () => {
       const text = await fault('', {}, "setup() { throw new RangeError('no servers'); }");
-      expect(text).toBe('throws RangeError: no servers (mine.ts:3)');
+      expect(text).toMatch(/^throws RangeError: no servers \(mine.ts:3\)$/);
     });
 
     it('when it throws no error', async () => {
@@ -37,15 +37,16 @@ describeSlow('own scenarios', () => {
     });
 
     it('when it loops', async () => {
-      expect(await fault('for (;;);', { silentMs: 5_000 })).toBe('does not end');
+      expect(await fault('for (;;);')).toMatch(/^does not end \(mine.ts:3\)$/);
+    });
+
+    it('when it hangs outside of a loop', async () => {
+      const hang = "/^(a+)+\\1$/.test('a'.repeat(60) + 'b');";
+      expect(await fault(hang, { silentMs: 3_000 })).toBe('does not end');
     });
 
     it('when it runs the clock forever', async () => {
       expect(await fault('for (;;) world.run(60_000);')).toMatch(/^does not end: /);
-    });
-
-    it('when it ends its thread', async () => {
-      expect(await fault('process.exit();')).toBe('ends its thread');
     });
   });
 });

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll } from 'vitest';
-import { buildFile, buildProgram } from '../../grade/build.ts';
+import { buildProgram } from '../../grade/build.ts';
 import { bundle } from '../../sandbox/compile/bundle.ts';
 import { writeSubmission } from '../../sandbox/submissions.test-helper.ts';
+import { compileScenarios } from './compile.ts';
 import { runStudentTests, type TestRun, type TestRunOptions } from './run-tests.ts';
 import type { TestSubject, TestSubjects } from './test-subjects.ts';
 
@@ -46,8 +47,8 @@ export async function runFiles(
   change: Partial<TestRunOptions> = {},
 ): Promise<TestRun> {
   const source = join(await writeSubmission(files), 'mine.ts');
-  const { path: tests } = await buildFile(source);
-  return runStudentTests({ subjects, program, tests, source, jobs: 2, ...change });
+  const script = await compileScenarios(source);
+  return runStudentTests({ subjects, program, script, sandbox: 'process', jobs: 2, ...change });
 }
 
 export function prepareRuns(): void {

@@ -53,9 +53,6 @@ function problemOf(scenario: object): string | null {
   for (const part of ['setup', 'play']) {
     const value: unknown = Reflect.get(scenario, part);
     if (typeof value !== 'function') return `has no function \`${part}\``;
-    if (Object.prototype.toString.call(value) === '[object AsyncFunction]') {
-      return `has an async \`${part}\`: time is virtual, and passes in world.run, reach, expect and watch`;
-    }
   }
   return null;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Painter } from '../../run/report/terminal.ts';
 import type { Rejection, TestedSubject } from './run-tests.ts';
-import { scoreLines, scoreOf, testRunLines } from './score.ts';
+import { isComplete, scoreLines, testRunLines } from './score.ts';
 import type { TestSubject } from './test-subjects.ts';
 
 const T1 = { id: 'T.1', name: 'first' };
@@ -25,28 +25,17 @@ const three = [
   tested('w3', 'wrong'),
 ] as const;
 
-describe('the points of a test run', () => {
-  it('are the share of exposed wrong Rafts, rounded down', () => {
-    expect(scoreOf({ rafts: three })).toMatchObject({ wrong: 3, exposed: 2, points: 66.6 });
-  });
-
-  it('are reduced by ten for each rejected correct Raft', () => {
-    const correct = [tested('r1', 'right', T1), tested('r2', 'right')];
-    expect(scoreOf({ rafts: [...correct, ...three] })).toMatchObject({
-      correct: 2,
-      rejected: 1,
-      points: 56.6,
-    });
-  });
-
-  it('are never below 0', () => {
-    const correct = Array.from({ length: 11 }, (_, at) => tested(`r${at}`, 'right', T1));
-    expect(scoreOf({ rafts: [...correct, tested('w', 'wrong', T1)] }).points).toBe(0);
-  });
+it('a test run is complete only if it exposes every wrong Raft, and has no fault of its own', () => {
+  const rafts = [tested('r1', 'right'), tested('w1', 'wrong', T1)];
+  const run = { scenarios: [T1, T2], setAside: [], rafts };
+  expect(isComplete(run)).toBe(true);
+  expect(isComplete({ ...run, rafts: [...rafts, tested('w2', 'wrong')] })).toBe(false);
+  expect(isComplete({ ...run, rafts: [...rafts, tested('r2', 'right', T1)] })).toBe(false);
+  expect(isComplete({ ...run, setAside: [{ ...T2, text: 'throws', raft: 'r1' }] })).toBe(false);
 });
 
 describe('the lines of a test run', () => {
-  it('name each Raft, each scenario and the points', () => {
+  it('name each Raft, each scenario and the totals', () => {
     const rafts = [tested('r1', 'right', T2), tested('r2', 'right'), ...three];
     const setAside = [{ id: 'T.3', name: 'third', text: 'throws Error: up', raft: 'r1' }];
     const scenarios = [T1, T2, { id: 'T.3', name: 'third' }];
@@ -68,8 +57,7 @@ describe('the lines of a test run', () => {
       'T.2 second exposes 1 of the wrong Rafts (0 that no other scenario exposes), and rejects 1 of the correct ones',
       'T.3 third is set aside and counts for nothing: on r1 it throws Error: up',
       '',
-      '2 of 3 wrong Rafts are exposed. 1 of 2 correct Rafts are rejected, which costs 10 points.',
-      'Lab 2T: 56.6 of 100 points',
+      'Lab 2T: 2 of 3 wrong Rafts are exposed, and 1 of 2 correct Rafts are rejected.',
     ]);
   });
 });

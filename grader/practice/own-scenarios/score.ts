@@ -1,30 +1,27 @@
-/** The points of a test run, and the lines that report it. */
+/** The result of a test run, and the lines that report it. The lab is practice, and has no points. */
 import type { Painter } from '../../run/report/terminal.ts';
 import type { Rejection, TestedSubject, TestRun } from './run-tests.ts';
-
-/** The points that each rejected correct Raft costs. */
-const REJECTION_COSTS = 10;
 
 export interface Score {
   readonly wrong: number;
   readonly exposed: number;
   readonly correct: number;
   readonly rejected: number;
-  /** Out of 100. */
-  readonly points: number;
 }
 
-/** The percentage of wrong Rafts exposed, minus a penalty for each correct Raft rejected. Never below 0. */
+/** Counts the wrong Rafts that the scenarios expose, and the correct ones that they reject. */
 export function scoreOf({ rafts }: Pick<TestRun, 'rafts'>): Score {
   const wrong = rafts.filter(({ raft }) => raft.kind === 'wrong');
   const correct = rafts.filter(({ raft }) => raft.kind === 'right');
   const exposed = wrong.filter(isRejected).length;
   const rejected = correct.filter(isRejected).length;
-  // Compute in whole tenths of a point, rounded down.
-  const earnedTenths = wrong.length === 0 ? 0 : Math.floor((1_000 * exposed) / wrong.length);
-  const lostTenths = 10 * REJECTION_COSTS * rejected;
-  const points = Math.max(0, earnedTenths - lostTenths) / 10;
-  return { wrong: wrong.length, exposed, correct: correct.length, rejected, points };
+  return { wrong: wrong.length, exposed, correct: correct.length, rejected };
+}
+
+/** True if every wrong Raft is exposed, no correct one is rejected, and no scenario is set aside. */
+export function isComplete(run: TestRun): boolean {
+  const { wrong, exposed, rejected } = scoreOf(run);
+  return exposed === wrong && rejected === 0 && run.setAside.length === 0;
 }
 
 /** The result: a line for each Raft, and a line for each scenario. */
@@ -32,15 +29,11 @@ export function testRunLines(run: TestRun, paint: Painter): string[] {
   return [...run.rafts.flatMap((one) => raftLines(one, paint)), '', ...scenarioLines(run, paint)];
 }
 
-/** The points of a run with all scenarios and all Rafts. */
+/** The summary of a run with all scenarios and all Rafts. */
 export function scoreLines(run: TestRun, paint: Painter): string[] {
-  const { wrong, exposed, correct, rejected, points } = scoreOf(run);
-  const costs = REJECTION_COSTS * rejected;
-  return [
-    '',
-    `${exposed} of ${wrong} wrong Rafts are exposed. ${rejected} of ${correct} correct Rafts are rejected, which costs ${costs} points.`,
-    paint('bold', `Lab 2T: ${points} of 100 points`),
-  ];
+  const { wrong, exposed, correct, rejected } = scoreOf(run);
+  const summary = `Lab 2T: ${exposed} of ${wrong} wrong Rafts are exposed, and ${rejected} of ${correct} correct Rafts are rejected.`;
+  return ['', paint('bold', summary)];
 }
 
 function isRejected({ rejections }: TestedSubject): boolean {

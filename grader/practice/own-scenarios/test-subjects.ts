@@ -2,8 +2,8 @@
  * The test subjects of lab 2T: the Rafts on which students run their own scenarios. The scenarios should expose the
  * wrong ones and must not reject the correct ones.
  *
- * The subjects are plain data. `grader/mutants/test-subjects.ts` makes them from the reference. Students get them as
- * one file of minified code, without the source of the reference.
+ * The subjects are plain data. `grader/mutants/test-subjects.ts` makes them from the model solution of lab 2B.
+ * Students get them as one file of minified code.
  */
 
 import type { Feature } from '../../run/lab.ts';
@@ -14,9 +14,11 @@ import { type FileContent, readJson } from '../../trace/saved-json.ts';
 export interface TestSubject {
   readonly id: string;
   readonly kind: 'right' | 'wrong';
-  /** Its bug, or how a correct Raft differs from the reference. */
+  /** Its bug, or how a correct Raft differs from the model solution. */
   readonly story: string;
   readonly bundle: Bundle;
+  /** See {@link CorrectRaft.lacks}. */
+  readonly lacks?: Feature;
 }
 
 /** A correct Raft, whose code is compiled when it is needed. */

@@ -141,8 +141,8 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
     write: false,
     metafile: true,
     minify: true,
-    // The test subjects are made from the reference, which students do not have. The scripts need sources, too.
-    external: ['*/mutants/test-subjects.ts', '*/scenario-scripts.ts'],
+    // These files work only in a clone: they make Rafts from its solutions, and pages from its sources.
+    external: ['*/mutants/test-subjects.ts', '*/subjects.ts', '*/scenario-scripts.ts'],
     plugins: name === READER ? [] : [externalEsbuild],
   });
   const inputs = Object.keys(metafile.inputs);

@@ -10,8 +10,9 @@ import { raftLab } from '../../testing/run.test-helper.ts';
 import { unzipped } from './files.ts';
 import { installSolution, out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
 import { GO_LAB_TESTS } from './go-tests.ts';
+import { skeletonIn } from './skeleton.ts';
 import { addStarters } from './starters.ts';
-import { skeletonIn, writeStudentsFolder } from './students.ts';
+import { writeStudentsFolder } from './students.ts';
 
 describeSlow("the students' folder of a course in Go", () => {
   writeGoFolder();

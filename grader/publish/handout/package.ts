@@ -18,8 +18,8 @@ import { relinked } from './links.ts';
 import { PREBUILT } from './prebuilt.ts';
 import { labPages, scenarioPage } from './scenario-page.ts';
 import { readScripts } from './scenario-scripts.ts';
+import { EXAMPLES } from './skeleton.ts';
 import { commonFiles, START_PAGE, STUDENT_PAGES } from './students.ts';
-import { EXAMPLES } from './tools.ts';
 import { declarations } from './types.ts';
 
 /** The files that pages of the manual show or describe, beside the example for etcd. */

@@ -16,11 +16,13 @@ import { jsonText, zipped } from './files.ts';
  * deleted goes into a zip archive, in the subfolder named `out/`.
  *
  * @param obsolete - The paths to delete, unless `files` has them.
+ * @param isBuilt - Selects the files whose old content is not kept.
  */
 export async function updateFiles(
   out: string,
   files: FileMap,
   obsolete: readonly string[] = [],
+  isBuilt: (path: string) => boolean = () => false,
 ): Promise<readonly string[]> {
   const merged = new Map(files);
   const deleted = obsolete.filter((path) => !files.has(path) && existsSync(join(out, path)));
@@ -44,8 +46,9 @@ export async function updateFiles(
     }
     if (!old.equals(Buffer.from(merged.get(path) ?? ''))) replaced.set(path, old);
   }
-  if (replaced.size > 0) {
-    const name = await writeBackup(out, replaced);
+  const saved = new Map([...replaced].filter(([path]) => !isBuilt(path)));
+  if (saved.size > 0) {
+    const name = await writeBackup(out, saved);
     notes.push(
       `Replaced ${counted(replaced.size, 'file')} of the kit. Any edits of yours are in ${join(out, name)}.`,
     );

@@ -14,9 +14,9 @@ import {
 } from '../../../mutants/steps.test-helper.ts';
 import { writeFiles } from '../../../output/folder.ts';
 import { readFiles } from '../../../publish/handout/files.ts';
+import { skeletonIn } from '../../../publish/handout/skeleton.ts';
 import { solutionFiles, solvedLabs, trackOf } from '../../../publish/handout/solutions/solution.ts';
 import { startersFile } from '../../../publish/handout/starters.ts';
-import { skeletonIn } from '../../../publish/handout/students.ts';
 import { copyFolder, install, npm, out } from '../../../publish/handout/tools.test-helper.ts';
 import { shard } from '../../../testing/exam.test-helper.ts';
 import { isStarted } from './started.ts';

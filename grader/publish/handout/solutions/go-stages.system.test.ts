@@ -10,7 +10,7 @@ import { loadRaft } from '../../../worker/load-raft.ts';
 import { compile } from '../../../worker/local/compile.ts';
 import { filesOf } from '../files.ts';
 import { kitText } from '../kit-files.ts';
-import { skeletonIn } from '../students.ts';
+import { skeletonIn } from '../skeleton.ts';
 import { parseChapter } from './chapter.ts';
 import { goServiceStages, goStages, lateGoStages, raftIds, root } from './solution.test-helper.ts';
 

@@ -12,8 +12,8 @@ import { inLanguage } from '../../../run/in-language.ts';
 import { ROOT } from '../../../sandbox/root.ts';
 import { filesOf } from '../files.ts';
 import { kitText } from '../kit-files.ts';
+import { skeletonIn } from '../skeleton.ts';
 import { firstFilesOf, starterOf } from '../starters.ts';
-import { skeletonIn } from '../students.ts';
 import {
   bodyOf,
   declarationsIn,
