@@ -2,13 +2,13 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
-import { changedStubs } from '../../publish/handout/skeleton.ts';
+import { changedStubs, wholeSkeleton } from '../../publish/handout/skeleton.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { UsageError } from '../command-line.ts';
 
 /** The files of the kit's skeleton that somebody has worked on. That of the package was checked when it was built. */
 export async function workInSkeleton(): Promise<readonly string[]> {
-  return IS_PACKAGE ? [] : changedStubs();
+  return IS_PACKAGE ? [] : changedStubs(await wholeSkeleton());
 }
 
 /** Must precede everything that is built for students. */
@@ -26,6 +26,6 @@ export async function refuseWorkInSkeleton(): Promise<void> {
 export async function adviceToInit(folder: string): Promise<string | null> {
   const isInClone =
     existsSync(join(ROOT, 'reference')) && resolve(folder) === join(ROOT, 'skeleton');
-  if (!isInClone || (await changedStubs()).length > 0) return null;
+  if (!isInClone || (await workInSkeleton()).length > 0) return null;
   return 'Do the labs in a folder of your own: npx raft-lab init ../raft-labs';
 }

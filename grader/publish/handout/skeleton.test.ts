@@ -1,9 +1,32 @@
 import { expect, it } from 'vitest';
 import { jsonText } from './files.ts';
-import { skeletonChecksums } from './skeleton.ts';
+import { changedStubs, stubChecksums, wholeSkeleton } from './skeleton.ts';
+
+const skeleton = await wholeSkeleton();
 
 it('the skeleton is the one that may be handed out', { tags: 'renew' }, async () => {
-  await expect(jsonText(await skeletonChecksums())).toMatchFileSnapshot(
-    './skeleton-checksums.json',
-  );
+  await expect(jsonText(stubChecksums(skeleton))).toMatchFileSnapshot('./skeleton-checksums.json');
+});
+
+/** Returns the path of the edited file if it counts as changed. */
+function changedBy(path: string, find: RegExp, replace: string): readonly string[] {
+  const edited = new Map(skeleton).set(path, `${skeleton.get(path) ?? ''}`.replace(find, replace));
+  return changedStubs(edited).filter((one) => one === path);
+}
+
+it.each([
+  ['skeleton/log.ts', /return notWrittenYet.*/, 'return 0;'],
+  ['skeleton/quorum.ts', /return notWrittenYet/, 'if (true) return true;\n$&'],
+  ['skeleton/service/reads.ts', /return notWrittenYet.*/, 'return 0;'],
+  ['skeleton/Specify.tla', /== NotWrittenYet/, '== TRUE'],
+  ['skeleton/go/log.go', /^\t.*NotWrittenYet\(.*/im, 'return 0'],
+  ['skeleton/my-raft.ts', /^/, 'export const mine = 1;'],
+])('an answer in %s is found', (path, stub, answer) => {
+  expect(changedBy(path, stub, answer)).toEqual([path]);
+});
+
+it('a new comment is no answer', () => {
+  const commented = `${skeleton.get('skeleton/log.ts')}`.replace('/**', '/** Mind the index.');
+  const edited = new Map(skeleton).set('skeleton/log.ts', commented);
+  expect(stubChecksums(edited)).toEqual(stubChecksums(skeleton));
 });

@@ -18,20 +18,24 @@ export async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
   return new Map(inGo);
 }
 
-/** The checksum of each file that students get from the kit's `skeleton/`, by its path. Comments do not count. */
-export async function skeletonChecksums(): Promise<Readonly<Record<string, string>>> {
-  const files = [...(await skeletonIn('typescript')), ...(await kitGoModule(GO_FOLDER))];
+/** All files that students get from the kit's `skeleton/`, in both languages. */
+export async function wholeSkeleton(): Promise<FileMap> {
+  return new Map([...(await skeletonIn('typescript')), ...(await kitGoModule(GO_FOLDER))]);
+}
+
+/** The checksum of each file, by its path. Comments do not count. */
+export function stubChecksums(skeleton: FileMap): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    files.map(([path, text]) => [path, checksumOf(`${text}`).slice(0, 12)]),
+    [...skeleton].map(([path, text]) => [path, checksumOf(`${text}`).slice(0, 12)]),
   );
 }
 
 /**
- * The files in a clone's `skeleton/` that are new, or whose code has changed. They may have somebody's answers. The
- * search for leaks cannot find those, because it knows only the kit's own solutions.
+ * The files of a skeleton that are new, or whose code has changed. They may have somebody's answers. The search for leaks
+ * cannot find those, because it knows only the kit's own solutions.
  */
-export async function changedStubs(): Promise<readonly string[]> {
+export function changedStubs(skeleton: FileMap): readonly string[] {
   const known = new Map<string, string>(Object.entries(handedOut));
-  const found = Object.entries(await skeletonChecksums());
+  const found = Object.entries(stubChecksums(skeleton));
   return found.filter(([path, checksum]) => known.get(path) !== checksum).map(([path]) => path);
 }
