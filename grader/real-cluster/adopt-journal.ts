@@ -15,7 +15,7 @@ type StoredClient = { readonly id: number; readonly usedAt: number; readonly num
 
 type StoredClients = { readonly sessions: JsonMap<StoredClient>; readonly clock: number };
 
-type LoggedRequest = {
+type JournalRequest = {
   readonly type: 'register' | 'write' | 'read';
   readonly client: string;
   readonly number: number;
@@ -31,7 +31,7 @@ export function adoptJournal(folder: string, clientsMax = 10_000): void {
     const wasSkipped = skippedWrites(state.snapshot?.data, clientsMax);
     const log = state.log.map((entry): LogEntry => {
       if (entry.payload.kind !== 'command') return entry;
-      const requests = entry.payload.command as readonly LoggedRequest[];
+      const requests = entry.payload.command as readonly JournalRequest[];
       const command = requests.filter((request) => !wasSkipped(request));
       const isSame = command.length === requests.length;
       return isSame ? entry : { ...entry, payload: { kind: 'command', command } };
@@ -47,7 +47,7 @@ export function adoptJournal(folder: string, clientsMax = 10_000): void {
 function skippedWrites(
   snapshot: Json | undefined,
   clientsMax: number,
-): (request: LoggedRequest) => boolean {
+): (request: JournalRequest) => boolean {
   const stored = (snapshot ?? { sessions: [], clock: 0 }) as StoredClients;
   const byAge = pairsOf(stored.sessions).toSorted(
     ([, { usedAt: one }], [, { usedAt: other }]) => one - other,

@@ -5,7 +5,7 @@ import { type TransformOptions, transformSync } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { writeFiles } from '../../output/folder.ts';
 import { solutionFiles } from '../../publish/handout/solutions/solution.ts';
-import { makeSubjects } from '../../publish/handout/subjects.ts';
+import { makeSubjects } from '../../publish/handout/solutions/subjects.ts';
 import { scriptOf } from '../../sandbox/compile/bundle.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import * as fingerprints from './fingerprints.ts';

@@ -39,7 +39,7 @@ const ANSWERS = 3;
 /** The time between two signs of life, in seconds. */
 const ALIVE_SECONDS = 0.25;
 
-class ScenarioPlayer {
+class StudentsFilePlayer {
   readonly #start: ScenarioWorkerStart;
   readonly #subjects = new Map<number, Subject>();
   #scenarios: readonly Scenario[] = [];
@@ -149,16 +149,16 @@ function withGuard(scenario: Scenario, guarded: Guarded): Scenario {
   };
 }
 
-async function openPlayer(start: ScenarioWorkerStart): Promise<ScenarioPlayer> {
+async function openPlayer(start: ScenarioWorkerStart): Promise<StudentsFilePlayer> {
   // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
   new RunHash().digest();
   await lockDown();
   writeFrame(ANSWERS, READY);
-  return new ScenarioPlayer(start);
+  return new StudentsFilePlayer(start);
 }
 
 const reader = new FrameReader(null);
-let player: Promise<ScenarioPlayer> | null = null;
+let player: Promise<StudentsFilePlayer> | null = null;
 process.stdin.on('end', () => process.exit());
 process.stdin.on('data', (piece: Buffer) => {
   for (const frame of reader.read(piece)) {
