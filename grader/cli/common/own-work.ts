@@ -1,8 +1,8 @@
 /** Keeps apart the two uses of a clone's `skeleton/`: somebody's own work, and the start that students get. */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { changedStubs, wholeSkeleton } from '../../publish/handout/kit-files.ts';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
-import { changedStubs, wholeSkeleton } from '../../publish/handout/skeleton.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { UsageError } from '../command-line.ts';
 

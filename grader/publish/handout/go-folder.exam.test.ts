@@ -10,7 +10,7 @@ import { raftLab } from '../../testing/run.test-helper.ts';
 import { unzipped } from './files.ts';
 import { installSolution, out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
 import { GO_LAB_TESTS } from './go-tests.ts';
-import { skeletonIn } from './skeleton.ts';
+import { skeletonIn } from './kit-files.ts';
 import { addStarters } from './starters.ts';
 import { writeStudentsFolder } from './students.ts';
 

@@ -10,7 +10,7 @@ import { writeFiles } from '../../output/folder.ts';
 import { hasFeature, isRaftLab, isServiceLab } from '../../run/lab.ts';
 import { COMMAND } from './engine.ts';
 import { GO_LAB_TESTS } from './go-tests.ts';
-import { skeletonIn } from './skeleton.ts';
+import { skeletonIn } from './kit-files.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'go test '));
 const OWN_MAIN = `package main

@@ -1,10 +1,13 @@
-/** Reads the files of the kit that go into a handout. */
+/** Reads the files of the kit that go into a handout, and tells whether its skeleton still has only stubs. */
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import type { FileMap } from '../../output/folder.ts';
+import { checksumOf } from '../../sandbox/files/contract.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { filesOf } from './files.ts';
+import handedOut from './skeleton-checksums.json' with { type: 'json' };
 
 /** Reads a text with LF line ends, even if the kit was copied with CRLF. Scripts cannot start with CRLF. */
 export async function kitText(path: string): Promise<string> {
@@ -41,4 +44,39 @@ export async function kitSkeleton(): Promise<FileMap> {
   const names = await filesOf(join(ROOT, 'skeleton'));
   const sources = names.filter((name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'));
   return kitFiles(sources.map((name) => `skeleton/${name}`));
+}
+
+/** The example test in TypeScript, and its helpers. */
+export const EXAMPLES = ['skeleton/election.test.ts', 'skeleton/server.test-helper.ts'];
+
+/** The files of `skeleton/` in a language. */
+export async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
+  if (language === 'typescript')
+    return new Map([...(await kitSkeleton()), ...(await kitFiles(EXAMPLES))]);
+  const inGo = [...(await kitGoModule(GO_FOLDER))].map(
+    ([path, text]) => [path.replace(GO_FOLDER, 'skeleton/'), text] as const,
+  );
+  return new Map(inGo);
+}
+
+/** All files that students get from the kit's `skeleton/`, in both languages. */
+export async function wholeSkeleton(): Promise<FileMap> {
+  return new Map([...(await skeletonIn('typescript')), ...(await kitGoModule(GO_FOLDER))]);
+}
+
+/** The checksum of each file, by its path. Comments do not count. */
+export function stubChecksums(skeleton: FileMap): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    [...skeleton].map(([path, text]) => [path, checksumOf(`${text}`).slice(0, 12)]),
+  );
+}
+
+/**
+ * The files of a skeleton that are new, or whose code has changed. They may have somebody's answers. The search for leaks
+ * cannot find those, because it knows only the kit's own solutions.
+ */
+export function changedStubs(skeleton: FileMap): readonly string[] {
+  const known = new Map<string, string>(Object.entries(handedOut));
+  const found = Object.entries(stubChecksums(skeleton));
+  return found.filter(([path, checksum]) => known.get(path) !== checksum).map(([path]) => path);
 }

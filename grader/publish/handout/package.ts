@@ -13,12 +13,11 @@ import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
 import { below, filesOf, zipped } from './files.ts';
 import { referenceFingerprints } from './fingerprints.ts';
-import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
+import { EXAMPLES, GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { relinked } from './links.ts';
 import { PREBUILT } from './prebuilt.ts';
 import { labPages, scenarioPage } from './scenario-page.ts';
 import { readScripts } from './scenario-scripts.ts';
-import { EXAMPLES } from './skeleton.ts';
 import { commonFiles, START_PAGE, STUDENT_PAGES } from './students.ts';
 import { declarations } from './types.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { jsonText } from './files.ts';
-import { changedStubs, stubChecksums, wholeSkeleton } from './skeleton.ts';
+import { changedStubs, stubChecksums, wholeSkeleton } from './kit-files.ts';
 
 const skeleton = await wholeSkeleton();
 

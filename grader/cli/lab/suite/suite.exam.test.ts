@@ -14,7 +14,7 @@ import {
 } from '../../../mutants/steps.test-helper.ts';
 import { writeFiles } from '../../../output/folder.ts';
 import { readFiles } from '../../../publish/handout/files.ts';
-import { skeletonIn } from '../../../publish/handout/skeleton.ts';
+import { skeletonIn } from '../../../publish/handout/kit-files.ts';
 import { solutionFiles, solvedLabs, trackOf } from '../../../publish/handout/solutions/solution.ts';
 import { startersFile } from '../../../publish/handout/starters.ts';
 import { copyFolder, install, npm, out } from '../../../publish/handout/tools.test-helper.ts';

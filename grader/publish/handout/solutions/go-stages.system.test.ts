@@ -9,8 +9,7 @@ import { raftLab } from '../../../testing/run.test-helper.ts';
 import { loadRaft } from '../../../worker/load-raft.ts';
 import { compile } from '../../../worker/local/compile.ts';
 import { filesOf } from '../files.ts';
-import { kitText } from '../kit-files.ts';
-import { skeletonIn } from '../skeleton.ts';
+import { kitText, skeletonIn } from '../kit-files.ts';
 import { parseChapter } from './chapter.ts';
 import { goServiceStages, goStages, lateGoStages, raftIds, root } from './solution.test-helper.ts';
 

@@ -11,8 +11,7 @@ import type { SkeletonLanguage } from '../../../grade/course/course.ts';
 import { inLanguage } from '../../../run/in-language.ts';
 import { ROOT } from '../../../sandbox/root.ts';
 import { filesOf } from '../files.ts';
-import { kitText } from '../kit-files.ts';
-import { skeletonIn } from '../skeleton.ts';
+import { kitText, skeletonIn } from '../kit-files.ts';
 import { firstFilesOf, starterOf } from '../starters.ts';
 import {
   bodyOf,
