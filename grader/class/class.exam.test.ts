@@ -92,7 +92,7 @@ describeSlow('a class', () => {
       );
       mkdirSync(out);
       writeFileSync(join(out, 'x'), '');
-      expect(await refused(first, second)).toMatch(/is not empty; name another folder$/);
+      await expect(merge([first, second], out)).rejects.toThrow('is not an empty folder');
       rmSync(join(second, 'grades.csv'));
       expect(await refused(first, second)).toMatch(/is not finished; continue it with --resume$/);
     });

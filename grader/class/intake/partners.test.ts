@@ -108,6 +108,15 @@ it.each(['quil01', 'ada'])("Brightspace's login %s before a name matches", async
   expect(all).toMatchObject({ [login]: `${login} Ada Quill_20-9`, bob: 'nothing' });
 });
 
+it.each([
+  ['Submitted', ['2026-09-01 10:00']],
+  ['Timestamp', undefined],
+  ['Date', undefined],
+])('a class list with the heading %s gives the times %j', async (heading, times) => {
+  const [ada] = await cohortOf(['ada'], `login,${heading}\nada,2026-09-01 10:00\n`);
+  expect(ada?.rows?.map(({ submitted }) => submitted)).toEqual(times);
+});
+
 describe('the rows of a worksheet', () => {
   const sheet = (head: string, ada: string): string =>
     `Identifier,Full name,${head},Grade,Maximum grade,Last modified (submission)\nParticipant 101,Ada Quill,${ada},,20.00,"1 December 2026, 9:30 AM"\n`;

@@ -7,6 +7,7 @@ import { repeatedIn, withSameGroupNames } from '../intake/list-match.ts';
 import { tutorialsIn } from '../intake/partners.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
 import { type ClassList, classListOf, type ListedPerson } from './class-list.ts';
+import { type ColumnChoice, columnName } from './columns.ts';
 import { describeList, describeRepeats, type ListOptions } from './description.ts';
 import { listMatching } from './matching-column.ts';
 import { inQuotes, readTable } from './table.ts';
@@ -21,7 +22,9 @@ export function readClassList(
   file: string,
   options: ListOptions = {},
 ): readonly ListedPerson[] {
-  return peopleOn(classListOf(readTable(bytes, file), options.columns), options);
+  const list = classListOf(readTable(bytes, file), options.columns);
+  for (const line of [...describeList(list), ...describeRepeats(list)]) options.print?.(line);
+  return list.students.map(({ person, submitted }) => ({ person, submitted }));
 }
 
 /** The class list of a grading. */
@@ -36,12 +39,9 @@ export async function readListOfClass(
   const { columns = new Map(), submissions } = options;
   const list = await listMatching(readTable(bytes, file), columns, submissions);
   refuseTwoGroups(list);
-  return { list: peopleOn(list, options).map(({ person }) => person), rows: rowsOn(list, options) };
-}
-
-function peopleOn(list: ClassList, { print }: ListOptions): readonly ListedPerson[] {
-  for (const line of [...describeList(list), ...describeRepeats(list)]) print?.(line);
-  return list.students.map(({ person, submitted }) => ({ person, submitted }));
+  const { rows, lines } = rowsOn(list, columns);
+  for (const line of [...lines, ...describeRepeats(list)]) options.print?.(line);
+  return { list: list.students.map(({ person }) => person), rows };
 }
 
 /** Refuses a student who is in two teams. Either one's points could be the wrong ones. */
@@ -58,26 +58,43 @@ function refuseTwoGroups({ students, layout }: ClassList): void {
   }
 }
 
+/** A heading that speaks of handing in. Under `Date` or `Timestamp`, a class list can have the day of enrolment. */
+const OF_SUBMISSION =
+  /submi|handed|abgabe|abgegeben|remis|entrega|envio|consegna|ingeleverd|提交|提出/i;
+
 /**
- * Returns what the list says about each student's upload; `undefined` if it has no times that can be read. Only late
- * days need them, and the gradebook then asks for `--submitted`.
+ * Returns what the list says about each student's upload, and the lines that say how it was read. There are no rows
+ * unless it surely has the times of the uploads. Only late days need them, and the gradebook then asks for them.
  */
-function rowsOn(list: ClassList, { columns, print }: ListOptions): Roster['rows'] {
-  if (!list.fields.has('submitted')) return undefined;
+function rowsOn(
+  list: ClassList,
+  columns: ColumnChoice,
+): Pick<Roster, 'rows'> & { readonly lines: readonly string[] } {
+  const column = list.fields.get('submitted');
+  if (column === undefined) return { lines: describeList(list) };
+  const without = (advice: string) => ({
+    lines: [...describeList(list), `  The times are not recorded. ${advice}`],
+  });
+  const lines: string[] = [];
   try {
-    const { rows } = timeListOf(list, { columns });
+    const { rows, isWorksheet } = timeListOf(list, { columns, print: (line) => lines.push(line) });
+    if (!isWorksheet && !columns.has('submitted') && !OF_SUBMISSION.test(column.heading)) {
+      return without(
+        `If ${columnName(column)} has those of the uploads, add --columns submitted=${column.at + 1}.`,
+      );
+    }
     if (new Set(rows.map(({ assignment }) => assignment)).size > 1) {
       throw new ClassError('the list is about several assignments');
     }
-    return rows.map(({ person, line, submitted, dues = [], isDraft = false }) => {
+    const facts = rows.map(({ person, line, submitted, dues = [], isDraft = false }) => {
       const source = `${basename(list.layout.file)}, line ${line}`;
       return { person, source, submitted, unseen: null, dues, isDraft };
     });
+    return { rows: facts, lines };
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
-    print?.(
-      `  The times are not recorded. For late days, give class gradebook a list with --submitted. The cause: ${error.message}`,
+    return without(
+      `For late days, give class gradebook a list with --submitted. The cause: ${error.message}`,
     );
-    return undefined;
   }
 }
