@@ -16,7 +16,7 @@ import { writeKitFile } from '../output/file.ts';
 const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
 
 /** The default sizes of the key-value store for `--catch-up`. */
-const STORES_MB = ['30', '300'];
+const STORES_MB = ['30', '90'];
 
 const EXAMPLES = `
 Examples:
