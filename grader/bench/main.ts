@@ -15,8 +15,8 @@ import { writeKitFile } from '../output/file.ts';
 /** Two small models, and the largest that both checkers finish within three minutes. */
 const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
 
-/** The default sizes of the key-value store for `--catch-up`. */
-const STORES_MB = ['30', '90'];
+/** The default size of the key-value store for `--catch-up`. */
+const STORES_MB = ['30'];
 
 const EXAMPLES = `
 Examples:

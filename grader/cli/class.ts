@@ -30,7 +30,7 @@ export function addClass(program: CommandUnknownOpts): void {
   addGradebook(group);
 }
 
-const resumeOption = () => new Option('--resume', 'continue an interrupted grading');
+const resumeOption = () => new Option('--resume', 'also continue a grading that has ended');
 
 const attemptOption = () =>
   new Option('--attempt <which>', 'the attempt that counts, if there are several').choices([

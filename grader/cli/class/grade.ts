@@ -58,7 +58,8 @@ export async function gradeExport(
   flags: GradingFlags &
     Selection & { readonly check?: boolean; readonly shard?: string; readonly open?: boolean },
 ): Promise<void> {
-  const { out, traces, base, resume = false, attempt = 'last', jobs = defaultJobs() } = flags;
+  const { out, traces, base, attempt = 'last', jobs = defaultJobs() } = flags;
+  const resume = flags.resume || isInterrupted(out);
   if (isSubmission(folder)) {
     const command = `npx raft-lab grade ${shellWord(folder)}`;
     throw new UsageError(`${folder} is a single submission. To grade it: ${command}`);
@@ -101,15 +102,8 @@ export async function regradeExport(
   folder: string,
   flags: GradingFlags & { readonly only: Only; readonly wholeClass?: boolean },
 ): Promise<void> {
-  const {
-    out,
-    traces,
-    base,
-    only,
-    resume = false,
-    wholeClass = false,
-    jobs = defaultJobs(),
-  } = flags;
+  const { out, traces, base, only, wholeClass = false, jobs = defaultJobs() } = flags;
+  const resume = flags.resume || isInterrupted(out);
   const stored = await ResultsDirectory.open(results);
   refuseShard(stored);
   const applied = await openWholeCourse(courseFileFor(flags.course, stored));
@@ -182,4 +176,10 @@ async function gradeAll(grading: GradeAll, course: AppliedCourse | null): Promis
     process.exitCode = 2;
   }
   print([kitLine(kit)]);
+}
+
+/** True for the results folder of a grading that was stopped. The same command continues it, even without `--resume`. */
+function isInterrupted(out: string): boolean {
+  // A grading writes the manifest first, and grades.csv after its last submission.
+  return existsSync(join(out, 'manifest.json')) && !existsSync(join(out, 'grades.csv'));
 }

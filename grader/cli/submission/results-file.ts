@@ -8,8 +8,8 @@ import { reportsOutput, reportsText } from '../common/reports-file.ts';
 
 export interface ResultsFileOptions {
   readonly inputs: readonly (string | undefined)[];
-  /** True in an autograder. A file that is already there may come from the student, so it is replaced at once. */
-  readonly isAutograder: boolean;
+  /** True on a course platform. It must never take an earlier file for the result, so that file is replaced at once. */
+  readonly isOnPlatform: boolean;
   /** Writes the format of a platform, which includes the reports. The kit's own format keeps them in a second file. */
   readonly format: ((grade: Grade, reports: readonly RunReport[]) => string) | null;
 }
@@ -38,7 +38,7 @@ export class ResultsFile {
    * of an earlier grading are worth more, so they stay.
    */
   writePartial(grade: Grade): void {
-    const keepsEarlier = this.#file.isReplacing && !this.#options.isAutograder;
+    const keepsEarlier = this.#file.isReplacing && !this.#options.isOnPlatform;
     if (!keepsEarlier && !this.#file.isStream) this.write(grade);
   }
 
