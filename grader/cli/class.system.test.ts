@@ -164,11 +164,6 @@ it('class regrade keeps the class list and --attempt, and applies a new list to 
   expect(await regrade('2', '3', ...roster('new@example.edu'))).toContain('new@example.edu');
 });
 
-it('class gradebook does not use one list of times for several results', async () => {
-  const { text } = await raftLab('class', 'gradebook', 'a', 'b', '--late=p', '--submitted=t.csv');
-  expect(text).toContain('one list for each folder of results');
-});
-
 it('class names the problem with a folder, and ends with exit code 2', async () => {
   const { code, text } = await raftLab('class', 'compare', 'no/such', 'docs');
   expect(text).toMatch(/^error: .*no\/such/);

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { formatsOfMany, formatsOfOne } from '../class/formats/index.ts';
+import { formatsOfOne } from '../class/formats/index.ts';
 import { context, sample, unloaded } from '../class/formats/samples.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 
@@ -22,11 +22,6 @@ describe('convert', () => {
     const { code, text } = await raftLab('convert', ada, '--to', to);
     expect(text).toMatch(/\S\n$/);
     expect(code).toBe(0);
-  });
-
-  it.each([...formatsOfMany.keys()])('prints %s for a class', async (to) => {
-    const { text } = await raftLab('convert', ada, bob, '--to', to);
-    expect(text.split('\r\n').filter((line) => /^(ada|bob),/.test(line))).toHaveLength(2);
   });
 
   it('writes a file', async () => {
@@ -56,11 +51,9 @@ describe('convert', () => {
   const other = fileOf('other.json', '{"version": 8}');
 
   it.each([
-    [
-      ['--to', 'word', ada],
-      /'word' is invalid\. Allowed choices are gradescope, .*, canvas, moodle/,
-    ],
-    [['--to', 'tap', ada, bob], 'tap takes the results of one submission. For a class: canvas and'],
+    [['--to', 'word', ada], /'word' is invalid\. Allowed choices are gradescope, .*, step-summary/],
+    [['--to', 'tap', ada, bob], /takes the results of one submission.* class gradebook/],
+    [['--to', 'tap', ada, '--out', ada], 'this command uses that file'],
     [['--to', 'tap', 'no/such.json'], 'Cannot read no/such.json (ENOENT). To write results: npx'],
     [['--to', 'tap', other], `${other}: its version is 8; this kit reads versions 1 to 7`],
     [['--to', 'tap', ada, '--out', 'no/x'], 'Cannot write no/x: there is no folder no. Create it'],

@@ -1,7 +1,10 @@
 /** `raft-lab convert`: results in the format of a course platform. */
-import { writeFile } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { UsageError } from './command-line.ts';
 import { audienceOption, courseOption, formatOption, safetyCapOption } from './common/options.ts';
+
+const FOR_GRADEBOOKS =
+  'For a gradebook, with late days and corrections: npx raft-lab class gradebook';
 
 /**
  * Adds the command `convert`, which rewrites stored results in the format of a course platform.
@@ -12,8 +15,9 @@ import { audienceOption, courseOption, formatOption, safetyCapOption } from './c
 export function addConvert(program: CommandUnknownOpts, { findsCourse = true } = {}): void {
   program
     .command('convert')
-    .description('Convert results for a course platform.')
-    .argument('<results...>', 'files from grade --json, or result.json files of a class')
+    .description('Convert the results of one submission for a course platform.')
+    .argument('<results>', 'file from grade --json, or a result.json of a class')
+    .allowExcessArguments()
     .addOption(formatOption('format of the new file').makeOptionMandatory())
     .option('--out <file>', 'write to this file instead of the terminal')
     .option('--folder <folder>', 'submission folder in SARIF and in replay commands')
@@ -23,37 +27,38 @@ export function addConvert(program: CommandUnknownOpts, { findsCourse = true } =
     .addHelpText(
       'after',
       `
-Examples:
+Example:
   npx raft-lab convert grade.json --to gradescope --out results.json
-  npx raft-lab convert results/submissions/*/result.json --to canvas --out canvas.csv
 
-docs/look-up/grading-formats.md describes the formats.`,
+docs/look-up/grading-formats.md describes the formats.
+${FOR_GRADEBOOKS}`,
     )
-    .action(async (files, { out, course: courseFlag, safetyCap = null, ...conversion }) => {
-      const { checkOutput, readResultsFile } = await import('./common/files.ts');
-      const { convert, sourceOf } = await import('./common/formats.ts');
-      const { cappedAt } = await import('../run/points.ts');
-      const { redactFor } = await import('../class/formats/redact.ts');
-      if (out !== undefined) checkOutput(out);
-      const { openCourse } = await import('./common/course.ts');
-      const { weighLabs } = await import('../grade/course/apply.ts');
-      const usesCourse = findsCourse || courseFlag !== undefined;
-      const course = usesCourse ? await openCourse(courseFlag, weighLabs) : null;
-      const all = await Promise.all(
-        files.map(async (file) => {
-          const stored = await readResultsFile(file);
-          return course?.rescore(stored, file) ?? stored;
-        }),
-      );
-      const visible = all.map((results) =>
-        redactFor(conversion.audience, cappedAt(safetyCap, results)),
-      );
-      // The failure reports and the folder of the graded code add details to the document of a single submission.
-      const source = sourceOf(files[0] ?? '', all[0]?.submission ?? '');
-      const { readReports } = await import('./common/reports-file.ts');
-      const reports = files.length === 1 ? files.flatMap(readReports) : [];
-      const document = convert(visible, { source, reports, ...conversion });
-      if (out === undefined) process.stdout.write(document);
-      else await writeFile(out, document);
-    });
+    .action(
+      async (file, { out, course: courseFlag, safetyCap = null, ...conversion }, { args }) => {
+        if (args.length > 1)
+          throw new UsageError(`convert takes the results of one submission. ${FOR_GRADEBOOKS}`);
+        const { readResultsFile } = await import('./common/files.ts');
+        const { convert, sourceOf } = await import('./common/formats.ts');
+        const { cappedAt } = await import('../run/points.ts');
+        const { redactFor } = await import('../class/formats/redact.ts');
+        const { optionalOutput } = await import('../output/file.ts');
+        const { openCourse } = await import('./common/course.ts');
+        const { weighLabs } = await import('../grade/course/apply.ts');
+        const { readReports } = await import('./common/reports-file.ts');
+        const usesCourse = findsCourse || courseFlag !== undefined;
+        const course = usesCourse ? await openCourse(courseFlag, weighLabs) : null;
+        const inputs = [file, course?.course.file, course?.course.corrections];
+        const output = optionalOutput(out, { inputs });
+        const stored = await readResultsFile(file);
+        const results = cappedAt(safetyCap, course?.rescore(stored, file) ?? stored);
+        // The failure reports and the folder of the graded code add details to the document.
+        const details = { source: sourceOf(file, results.submission), reports: readReports(file) };
+        const document = convert(redactFor(conversion.audience, results), {
+          ...details,
+          ...conversion,
+        });
+        if (output === undefined) process.stdout.write(document);
+        else output.write(document);
+      },
+    );
 }

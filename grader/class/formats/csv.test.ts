@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { canvas, csv, moodle } from './csv.ts';
-import type { Results } from './results.ts';
-import { context, LOSSES, NASTY, perfect, REPLAY, sample } from './samples.test-helper.ts';
+import { csv } from './csv.ts';
+import { NASTY } from './samples.test-helper.ts';
 
 /** Parses CSV by RFC 4180. */
 function readCsv(text: string): string[][] {
@@ -19,60 +18,6 @@ function readCsv(text: string): string[][] {
   }
   return rows;
 }
-
-/** A student who was graded only in lab 2B. */
-const bob: Results = { ...sample({ submission: 'bob' }), labs: sample().labs.slice(1) };
-
-describe('canvas', () => {
-  it('has the columns and the second row for the import', () => {
-    const columns = ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section'];
-    expect(readCsv(canvas([sample(), bob]))).toEqual([
-      [...columns, 'Lab 2A Leader election', 'Lab 2B Log replication'],
-      ['Points Possible', '', '', '', '', '18', '1.5'],
-      ['ada', '', '', 'ada', '', '6', '1.5'],
-      ['bob', '', '', 'bob', '', '', '1.5'],
-    ]);
-  });
-});
-
-describe('moodle', () => {
-  const [header, ada, other] = readCsv(moodle([sample(), bob], context));
-
-  it('has a grade and feedback for each lab', () => {
-    expect(header).toEqual([
-      'Username',
-      'Lab 2A Leader election',
-      'Lab 2A Leader election (Feedback)',
-      'Lab 2B Log replication',
-      'Lab 2B Log replication (Feedback)',
-    ]);
-    expect(other).toEqual(['bob', '', '', '1.5', '']);
-  });
-
-  it('has lost points and failures in the feedback', () => {
-    expect(ada?.[1]).toBe('6');
-    expect(ada?.[2]?.split('\n')).toEqual([
-      ...LOSSES,
-      expect.stringMatching(
-        /^2A\.1 initial-election 0\/5: no progress: what was seen npx raft-lab grade/,
-      ),
-      `2A.3 one-vote 2/4: wrong: one-vote (§5.2): what was seen ${REPLAY}`,
-      '1 not judged',
-    ]);
-  });
-});
-
-describe('a class', () => {
-  it('must have each submission once', () => {
-    expect(() => canvas([sample(), sample()])).toThrow('there are two results for ada');
-  });
-
-  it('must be graded with one kit', () => {
-    expect(() => canvas([sample(), perfect('bob')])).toThrow(
-      'lab 2A is worth 18 points and 5; grade everybody with one kit',
-    );
-  });
-});
 
 describe('csv', () => {
   it('keeps every text that is not a formula', () => {

@@ -4,7 +4,7 @@ import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
-import { formatsOfMany, formatsOfOne } from './index.ts';
+import { formatsOfOne } from './index.ts';
 import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
 import { context } from './samples.test-helper.ts';
@@ -41,10 +41,6 @@ it.each([...formatsOfOne.keys()].filter((name) => !WITHOUT_TOTAL.includes(name))
     expect(text).toMatch(/\b(0\.)?960?\b/);
   },
 );
-
-it('the tables of a class have the points after it', () => {
-  for (const format of formatsOfMany.values()) expect(format([results], context)).toContain(',96');
-});
 
 it('the tests of GitHub Classroom add up to the points', () => {
   const { tests } = JSON.parse(atob(written('github-classroom')));

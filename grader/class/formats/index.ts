@@ -2,7 +2,6 @@
 import { autolab } from './autolab.ts';
 import { check50 } from './check50.ts';
 import { classroom50 } from './classroom50.ts';
-import { canvas, moodle } from './csv.ts';
 import { ctrf } from './ctrf.ts';
 import { exercism } from './exercism.ts';
 import { githubClassroom } from './github-classroom.ts';
@@ -16,8 +15,6 @@ import { tap } from './tap.ts';
 import type { FormatContext } from './test-result.ts';
 
 type SubmissionFormat = (results: Results, context: FormatContext) => string;
-
-type ClassFormat = (all: readonly Results[], context: FormatContext) => string;
 
 /** The formats for one submission, by their names on the command line. */
 export const formatsOfOne: ReadonlyMap<string, SubmissionFormat> = new Map(
@@ -35,9 +32,4 @@ export const formatsOfOne: ReadonlyMap<string, SubmissionFormat> = new Map(
     sarif,
     'step-summary': stepSummary,
   }),
-);
-
-/** The formats for a class, by their names on the command line. */
-export const formatsOfMany: ReadonlyMap<string, ClassFormat> = new Map(
-  Object.entries({ canvas, moodle }),
 );

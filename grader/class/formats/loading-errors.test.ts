@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { AUDIENCES } from './audience.ts';
-import { moodle } from './csv.ts';
 import { gradescope } from './gradescope.ts';
 import { formatsOfOne } from './index.ts';
 import { redactFor } from './redact.ts';
@@ -28,10 +27,6 @@ describe.each([1, null])('with the first seed %s', (firstSeed) => {
       for (const error of ['Expected identifier', errors.module, 'there is no such file']) {
         expect(text).toContain(error);
       }
-    });
-
-    it('sees each error in Moodle', () => {
-      for (const error of Object.values(errors)) expect(moodle([shown], about)).toContain(error);
     });
 
     it('sees each error at once in Gradescope', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { gradeAll, gradeLab, gradeScenario, keepsPoints, worth } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { NOT_PLAYED, type RunResult, resultWithoutRun } from '../../run/verdict.ts';
-import { formatsOfMany, formatsOfOne } from './index.ts';
+import { formatsOfOne } from './index.ts';
 import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
@@ -39,7 +39,6 @@ describe.each([
     const documents = [
       resultsText(shown),
       ...[...formatsOfOne.values()].map((format) => format(shown, context)),
-      ...[...formatsOfMany.values()].map((format) => format([shown], context)),
     ];
     expect(documents.filter((text) => SECRET.test(text))).toEqual([]);
     expect([shown.points, shown.earned]).toEqual([100, 70]);

@@ -4,7 +4,7 @@ import { resultsText } from '../../run/report/results.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from './audience.ts';
 import { gradescope } from './gradescope.ts';
-import { formatsOfMany, formatsOfOne } from './index.ts';
+import { formatsOfOne } from './index.ts';
 import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
@@ -43,14 +43,13 @@ const secrets: readonly string[] = [
   ...['one-vote', 'A server votes once in a term.', '§5.2', 'restart', 's1'],
 ];
 
-const formats = [...formatsOfOne.keys(), ...formatsOfMany.keys()];
+const formats = [...formatsOfOne.keys()];
 
 /** Writes results in a format. */
 function written(format: string, audience: Audience, results: Results): string {
   const shown = redactFor(audience, results);
   const around = { ...context, audience };
-  const text =
-    formatsOfOne.get(format)?.(shown, around) ?? formatsOfMany.get(format)?.([shown], around) ?? '';
+  const text = formatsOfOne.get(format)?.(shown, around) ?? '';
   expect(text).not.toBe('');
   // The documents of this format are in base64.
   return format === 'github-classroom' ? decoded(text) : text;

@@ -3,10 +3,9 @@ import type { StoredSubmission } from '../directory.ts';
 import { readTimeList } from '../lists/time-list.ts';
 import type { Account } from './account.ts';
 import { accountsOf } from './compute-accounts.ts';
+import { Facts } from './facts.ts';
+import type { GradedClass } from './grading.ts';
 import type { LatePolicy } from './late-policy.ts';
-import { Remarks } from './remarks.ts';
-
-export const quiet = (): Remarks => new Remarks(() => {});
 
 export const POLICY: LatePolicy = {
   file: 'policy.json',
@@ -20,27 +19,30 @@ export const POLICY: LatePolicy = {
 interface LateInputs {
   readonly policy?: Partial<LatePolicy>;
   readonly due?: string | null;
-  /** The text of a list for each grading. */
-  readonly times?: readonly string[];
-  readonly remarks?: Remarks | undefined;
+  /** The text of each list, by the name of its file. */
+  readonly times?: Readonly<Record<string, string>>;
+  readonly facts?: Facts;
+}
+
+export function gradingFor(submissions: readonly StoredSubmission[], at = 0): GradedClass {
+  const labs = new Set(submissions.flatMap(({ results }) => results.labs.map(({ id }) => id)));
+  return { path: `results-${at}`, labs: [...labs], submissions, ungraded: [], isWhole: true };
 }
 
 export function accountsFor(
-  gradings: readonly (readonly StoredSubmission[])[],
+  all: readonly (readonly StoredSubmission[])[],
   late?: LateInputs,
 ): readonly Account[] {
-  const { policy, due = '2026-11-30T23:59:00Z', times = [], remarks = quiet() } = late ?? {};
+  const { policy, due = '2026-11-30T23:59:00Z', times = {}, facts = new Facts() } = late ?? {};
+  const gradings = all.map(gradingFor);
   const book = {
-    gradings: gradings.map((submissions, at) => ({
-      path: `results-${at}`,
-      labs: [...new Set(submissions.flatMap(({ results }) => results.labs.map(({ id }) => id)))],
-      submissions,
-      ungraded: [],
-      isWhole: true,
-      times: times[at] === undefined ? null : readTimeList(Buffer.from(times[at]), 'times.csv'),
-    })),
-    late:
-      late === undefined ? null : { policy: { ...POLICY, ...policy }, due, labs: [], course: null },
+    gradings,
+    selected: gradings.flatMap(({ labs }) => labs),
+    policy: late === undefined ? null : { ...POLICY, ...policy },
+    due: due ?? undefined,
+    lists: Object.entries(times).map(([file, text]) => readTimeList(Buffer.from(text), file)),
+    corrections: [],
+    now: Number.MAX_SAFE_INTEGER,
   };
-  return accountsOf({ ...book, course: null, safetyCap: null, audience: 'staff' }, remarks);
+  return accountsOf({ ...book, course: null, safetyCap: null, audience: 'staff' }, facts);
 }

@@ -5,75 +5,47 @@
  * attempt with 100 points can keep fewer than a punctual one with 90. So the gradebook chooses again, after the
  * course's weights and the late penalty.
  */
-import { printable } from '../intake/unreadable.ts';
-import { warnOfLostAttempts } from './compat.ts';
-import type { Lateness } from './late.ts';
-import type { Remarks } from './remarks.ts';
-import { attemptsOf, folderOf, type Student, type StudentWork } from './students.ts';
-
-/** The fields of a `LabAccount` that the choice needs. */
-interface LabOutcome {
-  readonly work: StudentWork | null;
-  readonly points: number | null;
-  readonly days: number;
-  readonly percent: number;
-}
+import { sum } from '../../base/sum.ts';
+import type { LabAccount } from './account.ts';
+import { isDoubt } from './doubt.ts';
+import type { DueDates } from './due-dates.ts';
+import { pointsKept } from './late-policy.ts';
+import { attemptsOf, type StudentWork } from './students.ts';
 
 /**
- * Returns a student's labs, each with the attempt that keeps the most points. In a tie, fewer late days win.
+ * Returns a student's labs, each with the attempt that keeps the most points. In a tie, fewer late days win. An attempt
+ * in doubt competes with the most that it can keep, so its doubt matters only if it can win.
  *
- * A student has one work, with its attempts, in each results folder. The choice is made for one work at a time, in
- * order of due date, so a later lab never changes an earlier one.
+ * The choice is made for one grading at a time, in order of due date, so a later lab never changes an earlier one.
  *
  * @param labsOf - Returns all labs of a student who has handed in these works.
  */
-export function withBestAttempts<Outcome extends LabOutcome>(
-  student: Student,
-  lateness: readonly Lateness[],
-  labsOf: (works: readonly StudentWork[]) => readonly Outcome[],
-  remarks: Remarks,
-): readonly Outcome[] {
-  const dueOf = ({ submission }: StudentWork): number =>
-    Math.min(
-      ...lateness.flatMap((one) => (one.submission === submission ? one.due.deadline(0) : [])),
-    );
-  let { works } = student;
-  for (const stored of works.toSorted((one, other) => dueOf(one) - dueOf(other))) {
-    const attempts = attemptsOf(stored);
+export function withBestAttempts(
+  stored: readonly StudentWork[],
+  dates: DueDates,
+  labsOf: (works: readonly StudentWork[]) => readonly LabAccount[],
+): readonly LabAccount[] {
+  const dueOf = ({ grading }: StudentWork): number => dates.get(grading.labs[0] ?? '')?.time ?? 0;
+  let works = stored;
+  for (const first of stored.toSorted((one, other) => dueOf(one) - dueOf(other))) {
+    const attempts = attemptsOf(first);
     if (attempts.length === 1) continue;
     const outcomes = attempts.map((attempt) => {
-      const chosen = works.map((work) => (work === stored ? attempt : work));
+      const chosen = works.map((work) => (work === first ? attempt : work));
       const labs = labsOf(chosen).filter(({ work }) => work === attempt);
-      const points = labs.reduce((tenths, lab) => tenths + Math.round(10 * (lab.points ?? 0)), 0);
+      const tenths = sum(
+        labs.map(({ grade, percent }) => Math.round(10 * pointsKept(grade?.earned ?? 0, percent))),
+      );
+      const doubts = labs.filter(({ points }) => isDoubt(points)).length;
       // Among attempts without points, the late days decide nothing.
-      const days = points === 0 ? 0 : labs.reduce((sum, lab) => sum + lab.days, 0);
-      return { chosen, points, days };
+      const days = tenths === 0 ? 0 : sum(labs.map((lab) => lab.days));
+      return { chosen, tenths, doubts, days };
     });
     const [best] = outcomes.sort(
-      (one, other) => other.points - one.points || one.days - other.days,
+      (one, other) =>
+        other.tenths - one.tenths || one.doubts - other.doubts || one.days - other.days,
     );
     works = best?.chosen ?? works;
   }
-  const labs = labsOf(works);
-  remarkOnAttempts(student, labs, remarks);
-  return labs;
+  return labsOf(works);
 }
-
-/** Notes each chosen attempt that is not the one in grades.csv, and warns of each doubtful late penalty. */
-function remarkOnAttempts(student: Student, labs: readonly LabOutcome[], remarks: Remarks): void {
-  for (const { work, percent } of labs) {
-    if (work === null || !('results' in work.submission)) continue;
-    const { attempt, attempts } = work.submission;
-    const name = printable(student.id);
-    if (!student.works.includes(work))
-      remarks.note('Another attempt counts than in grades.csv', [`${name} (${folderOf(work)})`]);
-    const hasPenalty = percent < 100;
-    if (hasPenalty) warnOfLostAttempts(work.submission, name, remarks);
-    const isEarlierAttempt = attempt !== attempts;
-    if (isEarlierAttempt && work.submission.submitted === null && hasPenalty)
-      remarks.warn(WITHOUT_TIME, [name]);
-  }
-}
-
-const WITHOUT_TIME =
-  'an earlier attempt counts with the listed time, which may be that of the last one, for these students';

@@ -7,12 +7,16 @@
  * The budget pays for uploads, not for labs: an upload for 2A and 2B that is two days late takes two days, not four.
  * Labs with the same time of submission count as one upload, even if they were graded separately.
  */
-import type { Lateness } from './late.ts';
 import { type LatePolicy, percentKept, pointsKept } from './late-policy.ts';
 
 /** A graded lab that may need days from the budget. */
 export interface BudgetClaim {
-  readonly lateness: Lateness;
+  readonly lab: string;
+  /** The due date, in milliseconds. */
+  readonly due: number;
+  /** The time of the upload, in milliseconds. */
+  readonly time: number;
+  readonly days: number;
   /** The points before the late penalty. */
   readonly points: number;
   readonly isExtraCredit: boolean;
@@ -25,24 +29,20 @@ export interface BudgetShare {
   readonly taken: number;
 }
 
-type UploadTime = Lateness['time'];
-
-/** The days that the budget pays for each upload. */
-type Payments = ReadonlyMap<UploadTime, number>;
+/** The days that the budget pays for each upload, by its time. */
+type Payments = ReadonlyMap<number, number>;
 
 /** Returns the share of each claim, by the id of its lab. */
 export function spendBudget(
   claims: readonly BudgetClaim[],
   policy: LatePolicy,
 ): ReadonlyMap<string, BudgetShare> {
-  const byDueDate = claims.toSorted(
-    (one, other) => one.lateness.due.deadline(0) - other.lateness.due.deadline(0),
-  );
+  const byDueDate = claims.toSorted((one, other) => one.due - other.due);
   const shares = new Map<string, BudgetShare>();
 
-  const paid = new Map<UploadTime, number>();
+  const paid = new Map<number, number>();
   for (const claim of byDueDate.filter(({ isExtraCredit }) => !isExtraCredit)) {
-    const { lab, time } = claim.lateness;
+    const { lab, time } = claim;
     const taken = paidForOthers(time, paid);
     const used = Math.min(daysNeeded(claim, policy), (policy.budgetDays ?? 0) - taken);
     paid.set(time, Math.max(paid.get(time) ?? 0, used));
@@ -52,7 +52,7 @@ export function spendBudget(
   const extraCredit = byDueDate.filter(({ isExtraCredit }) => isExtraCredit);
   const best = payForExtraCredit(extraCredit, paid, policy);
   for (const claim of extraCredit) {
-    const { lab, time } = claim.lateness;
+    const { lab, time } = claim;
     shares.set(lab, { used: daysUsed(claim, best, policy), taken: paidForOthers(time, best) });
   }
   return shares;
@@ -69,8 +69,8 @@ function payForExtraCredit(
 ): Payments {
   // Lists every way to divide the days. Each upload extends each earlier choice by each number of days that it can get.
   let choices = [paid];
-  for (const time of new Set(claims.map(({ lateness }) => lateness.time))) {
-    const ofUpload = claims.filter(({ lateness }) => lateness.time === time);
+  for (const time of new Set(claims.map((claim) => claim.time))) {
+    const ofUpload = claims.filter((claim) => claim.time === time);
     const needed = Math.max(...ofUpload.map((claim) => daysNeeded(claim, policy)));
     choices = choices.flatMap((payments) => {
       const most = Math.min(needed, (policy.budgetDays ?? 0) - paidForOthers(time, payments));
@@ -83,23 +83,23 @@ function payForExtraCredit(
   // Points are added up in tenths, so that rounding cannot break a tie.
   const tenthsKept = (payments: Payments): number =>
     claims.reduce((tenths, claim) => {
-      const percent = percentKept(policy, claim.lateness.days, daysUsed(claim, payments, policy));
+      const percent = percentKept(policy, claim.days, daysUsed(claim, payments, policy));
       return tenths + Math.round(10 * pointsKept(claim.points, percent));
     }, 0);
   return choices.reduce((best, other) => (tenthsKept(other) > tenthsKept(best) ? other : best));
 }
 
 /** The late days that would cost points. A lab that earns nothing, or is too late anyway, needs none. */
-function daysNeeded({ lateness: { days }, points }: BudgetClaim, policy: LatePolicy): number {
+function daysNeeded({ days, points }: BudgetClaim, policy: LatePolicy): number {
   if (points === 0 || days > policy.daysMax) return 0;
   return Math.max(0, days - policy.freeDays);
 }
 
 /** The late days of a lab that the payment for its upload covers. */
 function daysUsed(claim: BudgetClaim, payments: Payments, policy: LatePolicy): number {
-  return Math.min(daysNeeded(claim, policy), payments.get(claim.lateness.time) ?? 0);
+  return Math.min(daysNeeded(claim, policy), payments.get(claim.time) ?? 0);
 }
 
-function paidForOthers(upload: UploadTime, payments: Payments): number {
+function paidForOthers(upload: number, payments: Payments): number {
   return [...payments].reduce((sum, [time, days]) => (time === upload ? sum : sum + days), 0);
 }

@@ -11,17 +11,23 @@
 import { strToU8, zipSync } from 'fflate';
 import { ClassError } from '../class-error.ts';
 import { isGo, isText } from '../intake/code-files.ts';
-import { GROUP_MAX } from '../intake/partners.ts';
+import { GROUP_MAX, isOfUnknownGroup } from '../intake/partners.ts';
 import { printable } from '../intake/unreadable.ts';
-import { hasGroupName } from '../lists/canvas-groups.ts';
 import { grouped } from '../lists/match-rows.ts';
 import { type Account, isSkipped, type LabAccount } from './account.ts';
-import { type Feedback, type FeedbackSources, writeFeedback } from './feedback.ts';
-import type { Remarks } from './remarks.ts';
+import type { Facts } from './facts.ts';
+import {
+  DIFFERENT_FEEDBACK,
+  type Feedback,
+  type FeedbackSources,
+  writeFeedback,
+} from './feedback.ts';
 import type { StudentWork } from './students.ts';
 
 /** The work of one student for one assignment, with its feedback. */
-interface HandIn extends Feedback {
+interface HandIn {
+  /** `null` while the student's grade is in doubt. */
+  readonly feedback: Feedback | null;
   readonly account: Account;
   readonly work: StudentWork;
   /** The name of the file on Canvas; empty if there is none. */
@@ -32,7 +38,7 @@ interface HandIn extends Feedback {
 const UNDERSCORE_BEFORE_LINK = /_(?=link[^_]*$)/;
 
 /**
- * Returns the zip, and warns of each student who must get the feedback by hand.
+ * Returns the zip. The facts name each student whom it leaves out.
  *
  * @param ids - The labs that the feedback covers.
  * @throws ClassError if no submission is from Canvas.
@@ -41,7 +47,7 @@ export async function canvasFeedbackZip(
   all: readonly Account[],
   ids: readonly string[],
   sources: FeedbackSources,
-  remarks: Remarks,
+  facts: Facts,
 ): Promise<Uint8Array> {
   const handIns: HandIn[] = [];
   for (const account of all) handIns.push(...(await handInsOf(account, ids, sources)));
@@ -56,30 +62,29 @@ export async function canvasFeedbackZip(
     authorsOf(upload).some(({ account }) => mayHaveUploaded(account, upload));
   const needsUpload = (lab: LabAccount): boolean =>
     ids.includes(lab.id) && !isSkipped(lab) && !isOnCanvas(uploadOf(lab.work));
-  remarks.warn(
-    'no graded upload on Canvas; send this feedback by hand',
+  facts.list(
+    'Not in the zip, without a graded upload on Canvas',
     all.filter(({ labs }) => labs.some(needsUpload)).map(({ id }) => printable(id)),
   );
 
   const files: Record<string, Uint8Array> = {};
   for (const handIn of handIns.filter(({ upload }) => isOnCanvas(upload))) {
-    const { account, upload, text } = handIn;
+    const { account, upload, feedback } = handIn;
+    if (feedback === null) continue;
+    const { text } = feedback;
     const name = [printable(account.id)];
     if (!mayShare(handIn, authorsOf(upload), membersOf(groupKey(handIn)))) {
-      remarks.warn('the members of a group have different feedback; send it by hand', name);
+      facts.list(DIFFERENT_FEEDBACK, name);
       continue;
     }
     // Canvas gives the file to the partners of the uploader only in a group assignment.
     const isPartnersUpload =
       authorsOf(upload).length > 1 && !upload.includes(`_${account.person.canvas}_`);
-    if (isPartnersUpload) remarks.note('With feedback only in a group assignment', name);
+    if (isPartnersUpload) facts.list('With feedback only in a group assignment', name);
     const isZip = /\.zip$/i.test(upload);
     const opensAsText = isText(upload) || isGo(upload) || upload.endsWith('.tla');
     if (!isZip && !opensAsText)
-      remarks.warn(
-        'Canvas names the feedback like the upload; tell these students to open it as text',
-        name,
-      );
+      facts.list('With a text that Canvas names like an upload of another type', name);
     // Canvas takes a name such as `links.ts` for a web address, and ignores the file. A `-` before the name prevents
     // that.
     const fileName = upload.replace(UNDERSCORE_BEFORE_LINK, '_-');
@@ -110,7 +115,7 @@ async function handInsOf(
       labsOfUpload.map(({ id }) => id),
       sources,
     );
-    handIns.push({ ...feedback, account, work, upload: uploadOf(work) });
+    handIns.push({ feedback, account, work, upload: uploadOf(work) });
   }
   return handIns;
 }
@@ -124,16 +129,17 @@ async function handInsOf(
 function mayShare(handIn: HandIn, authors: readonly HandIn[], group: readonly HandIn[]): boolean {
   // A large group is a tutorial section, whose members share no submission.
   const members = group.length > GROUP_MAX ? [] : group;
-  if ([...authors, ...members].some(({ text }) => text !== handIn.text)) return false;
+  if ([...authors, ...members].some(({ feedback }) => feedback?.text !== handIn.feedback?.text))
+    return false;
   // An upload under another name than the student's can be from a group whose members we do not know. They may see the
   // feedback on the code, but nothing personal, such as a correction.
-  // `hasGroupName` is false for anybody who has a group on the class list. That group may be only a tutorial section
+  // `isOfUnknownGroup` is false for anybody who has a group on the class list. That group may be only a tutorial section
   // here, so we ask without it.
   const { group: _, ...withoutGroup } = handIn.account.person;
-  const records = handIn.work.submission.exported ?? [];
+  const { exported = [] } = handIn.work.submission;
   const hasUnknownPartners =
-    members.length === 0 && records.some((record) => hasGroupName(record, withoutGroup));
-  return !(hasUnknownPartners && handIn.isPersonal);
+    members.length === 0 && isOfUnknownGroup({ people: [withoutGroup], exported });
+  return !(hasUnknownPartners && handIn.feedback?.isPersonal);
 }
 
 /** Identifies a group in one grading; empty for a student without a group. */

@@ -1,341 +1,193 @@
 /**
- * Computes the account of each student: the steps from the stored results to the points in each lab.
+ * Computes the account of each student: the steps from the stored results to the points in each lab, or to a doubt.
  *
  * 1. `studentsOf` joins the submissions of each student across the results folders ("gradings").
- * 2. `gradedLab` applies the course's weights and the cap, and explains each loss. `withoutGrade` covers the other
- *    labs.
+ * 2. `storedLab` applies the course's weights and the cap. `upload-doubts.ts` checks that these points are the
+ *    student's, and that a 0 for a missing upload is true.
  * 3. `afterLateDays` spends the budget of late days, and subtracts the penalty.
  * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best.
- *
- * The instructor's corrections come afterwards, in `corrections.ts`.
+ * 5. `afterCorrections` applies the instructor's corrections.
  */
-import type { AppliedCourse } from '../../grade/course/applied-course.ts';
-import {
-  beforeCap,
-  capped,
-  chargedIn,
-  harmlessRulesOf,
-  type LabGrade,
-  lostByKind,
-} from '../../run/points.ts';
-import { type Loss, lateLoss, lossesOf } from '../../run/report/losses.ts';
-import { visible } from '../../run/report/visible.ts';
-import { counted } from '../../run/report/words.ts';
 import { ClassError } from '../class-error.ts';
-import type { StoredSubmission } from '../directory.ts';
-import type { Audience } from '../formats/audience.ts';
-import { redactFor } from '../formats/redact.ts';
-import { labOf } from '../formats/results.ts';
-import { grouped } from '../lists/match-rows.ts';
-import { UNGRADED } from '../ungraded.ts';
+import { printable } from '../intake/unreadable.ts';
+import type { Correction } from '../lists/correction-list.ts';
+import type { TimeList } from '../lists/time-list.ts';
+import { listedFor } from '../uploads.ts';
 import type { Account, AccountStep, LabAccount } from './account.ts';
 import { withBestAttempts } from './best-attempt.ts';
-import { type BudgetClaim, type BudgetShare, spendBudget } from './budget.ts';
-import { type Lateness, type LateRules, latenessOf } from './late.ts';
-import { warnOfOtherDays, warnOfSwappedLists, warnOfUnequalPartners } from './late-doubts.ts';
+import { afterCorrections, assignCorrections } from './corrections.ts';
+import { ownDueDate, readDueDates, readExtensions } from './due-dates.ts';
+import type { Facts } from './facts.ts';
+import type { GradedClass } from './grading.ts';
+import { afterLateDays, type StudentCalendar } from './late.ts';
+import type { LatePolicy } from './late-policy.ts';
+import { type ListedUpload, listedUploads } from './listed-times.ts';
+import { type Scoring, storedLab } from './stored-lab.ts';
+import { isMissing, type Student, type StudentWork, studentsOf, uploadOf } from './students.ts';
 import {
-  type LatePolicy,
-  penaltyText,
-  percentKept,
-  pointsKept,
-  pointsLost,
-} from './late-policy.ts';
-import { remarkOnNoPolicy, warnOfOpenBudget } from './missing-inputs.ts';
-import type { Remarks } from './remarks.ts';
-import {
-  fileOf,
-  folderOf,
-  type GradedClass,
-  isMissing,
-  possibleDoubles,
-  type Student,
-  type StudentWork,
-  studentsOf,
-} from './students.ts';
+  type AbsenceCheck,
+  absenceCheck,
+  doubtAboutDueDate,
+  doubtAboutUpload,
+} from './upload-doubts.ts';
 
 /** Everything that the grades depend on. */
-export interface Gradebook {
+export interface Gradebook extends Scoring {
   readonly gradings: readonly GradedClass[];
-  readonly course: AppliedCourse | null;
-  /** The cap from the command line, in percent. */
-  readonly safetyCap: number | null;
-  readonly late: LateRules | null;
-  /** The accounts hold no scenario that this audience may not see. */
-  readonly audience: Audience;
+  /** The labs that the command returns. The others can still use the budget of late days. */
+  readonly selected: readonly string[];
+  readonly policy: LatePolicy | null;
+  /** The text of `--due`. */
+  readonly due: string | undefined;
+  readonly lists: readonly TimeList[];
+  readonly corrections: readonly Correction[];
+  /** The present time, in milliseconds. Nobody gets 0 before their due date. */
+  readonly now: number;
 }
 
 /**
  * Returns the accounts. It reads no file, and changes nothing.
  *
- * @param remarks - Gets each doubt, and each row of a list that is not used.
- * @throws ClassError if the inputs contradict each other, or if a due date or a time is missing.
+ * @throws ClassError if the inputs contradict each other, or if a due date is missing.
  */
-export function accountsOf(book: Gradebook, remarks: Remarks): readonly Account[] {
-  const { gradings, late } = book;
-  const students = studentsOf(gradings, remarks);
-  const lateness = late === null ? [] : latenessOf({ gradings, students }, late, remarks);
-  if (late === null) remarkOnNoPolicy(students, book.course?.course, remarks);
-  warnOfSwappedLists(gradings, lateness, remarks);
-  const latenessBy = grouped(lateness, ({ student }) => [student]);
+export function accountsOf(book: Gradebook, facts: Facts): readonly Account[] {
+  const { gradings, selected, policy, due } = book;
+  const course = book.course?.course ?? null;
+  const columns = course?.columns ?? [];
+  const ids = [...new Set(gradings.flatMap(({ labs }) => labs))].sort();
+  const students = studentsOf(gradings);
+  const dates = readDueDates(gradings, { policy, due, course }, facts);
+  const rowsOf = listedUploads(book.lists, students, { gradings, selected, dates, columns, facts });
+  const extensionOf = readExtensions(students, policy);
+  const correctionsOf = assignCorrections(book.corrections, { students, gradings }, facts);
+  const term: TermContext = {
+    book,
+    rowsOf,
+    checkAbsence: absenceCheck(students, gradings),
+    extraCredit: columns.flatMap(({ extraCredit = [] }) => extraCredit),
+    possible: new Map(ids.map((id) => [id, possiblePoints(id, students, book)])),
+  };
+  const withoutResults = [
+    ...new Set([...(course?.labs ?? []).map(({ id }) => id), ...dates.keys()]),
+  ].filter((id) => !ids.includes(id) && !term.extraCredit.includes(id));
 
-  const labs = [...new Set(gradings.flatMap((grading) => grading.labs))].sort();
-  // A row for each student, and a column for each lab.
-  const graded = students.map((student) => labs.map((lab) => gradedLab(student, lab, book)));
-  // The points for a full score in each lab. A student without results gets them from the others.
-  const possible = new Map(graded.flat().flatMap((lab) => (lab ? [[lab.id, lab.possible]] : [])));
-  const doublesOf = possibleDoubles(students);
-  const extraCredit = book.course?.course.columns.flatMap((one) => one.extraCredit ?? []) ?? [];
-  const markExtraCredit = (lab: LabAccount): LabAccount =>
-    extraCredit.includes(lab.id) ? { ...lab, isExtraCredit: true } : lab;
-
-  // The late days of the attempts that count, for the warnings at the end.
-  const chosen: Lateness[] = [];
-  const accounts = students.map((student, at) => {
-    const latenessIn = (works: readonly (StudentWork | null)[]): readonly Lateness[] =>
-      latenessBy(student).filter((one) =>
-        works.some((work) => work?.submission === one.submission),
-      );
-    /** Returns the student's labs if these works count. Only another attempt than the stored one is computed anew. */
-    const labsOf = (works: readonly StudentWork[]): readonly LabAccount[] => {
-      const results =
-        works === student.works
-          ? graded[at]
-          : labs.map((id) => gradedLab({ ...student, works }, id, book));
-      const ungraded = (id: string): LabAccount => ({
-        ...withoutGrade(student, id, gradings, doublesOf(student)),
-        possible: possible.get(id) ?? 0,
-      });
-      const all = labs.map((id, column) => markExtraCredit(results?.[column] ?? ungraded(id)));
-      return late === null ? all : afterLateDays(all, latenessIn(works), late.policy);
+  return students.map((student) => {
+    const corrections = correctionsOf(student);
+    const calendar: StudentCalendar = {
+      rowsOf: ({ grading }) => rowsOf(student, grading),
+      dueIn: (lab) =>
+        ownDueDate(
+          dates.get(lab) ?? NO_DUE_DATE,
+          extensionOf(student, lab),
+          listedDues(student, lab, term),
+        ),
+      isSettled: (lab) => corrections.some((row) => row.lab === lab && row.isTotal),
     };
-    const best = withBestAttempts(student, latenessBy(student), labsOf, remarks);
-    const latenessOfBest = latenessIn(best.map(({ work }) => work));
-    chosen.push(...latenessOfBest);
-    if (late?.policy.budgetDays)
-      warnOfOpenBudget({ labs: best, lateness: latenessOfBest, extraCredit }, late, remarks);
-    return { id: student.id, person: student.person, labs: best };
+    const labs = withBestAttempts(student.works, dates, (works) => {
+      const all = ids.map((id) => beginLab(works, id, { student, calendar, term }));
+      return policy === null
+        ? all
+        : afterLateDays(all, calendar, { policy, dates, withoutResults });
+    });
+    return { ...student, labs: labs.map((lab) => afterCorrections(lab, corrections)) };
   });
-  if (late !== null) for (const one of chosen) warnOfOtherDays(one, late.policy, remarks);
-  warnOfUnequalPartners(chosen, remarks);
-  return accounts;
 }
 
-/** Returns the account of one lab before late days, or `null` if no grading has results of this student for it. */
-function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | null {
-  const works = student.works.filter(({ grading }) => grading.labs.includes(id));
-  const [first, second] = works.flatMap((work) =>
-    'results' in work.submission ? { work, submission: work.submission } : [],
+/** The facts that all students share. */
+interface TermContext {
+  readonly book: Gradebook;
+  readonly rowsOf: (student: Student, grading: GradedClass) => readonly ListedUpload[];
+  readonly checkAbsence: AbsenceCheck;
+  readonly extraCredit: readonly string[];
+  /** The points for a full score in each lab, for the students without results. */
+  readonly possible: ReadonlyMap<string, number>;
+}
+
+/** A lab without a due date can still have an extension on the platform. Its zone is the last one to end a day. */
+const NO_DUE_DATE = { zone: '-12:00', deadline: (): number => -Infinity };
+
+function possiblePoints(lab: string, students: readonly Student[], scoring: Scoring): number {
+  for (const work of students.flatMap(({ works }) => works)) {
+    const stored = storedLab(work, lab, scoring);
+    if (stored !== null) return stored.possible;
+  }
+  return 0;
+}
+
+/** Returns a student's rows about a lab: in the class list of its grading, and in the lists of the command. */
+function listedRows(student: Student, lab: string, { book, rowsOf }: TermContext) {
+  return book.gradings
+    .filter(({ labs }) => labs.includes(lab))
+    .flatMap((grading) => {
+      const { submission, person = {} } =
+        student.works.find((one) => one.grading === grading) ?? {};
+      const recorded = submission && 'results' in submission && listedFor(submission, person);
+      return [...(recorded ? [recorded] : []), ...rowsOf(student, grading)];
+    });
+}
+
+function listedDues(student: Student, lab: string, term: TermContext) {
+  return listedRows(student, lab, term).flatMap(({ dues = [], source }) =>
+    dues.map((text) => ({ text, source })),
   );
-  if (first === undefined) return null;
-  const { work, submission } = first;
-  if (second !== undefined) {
-    throw new ClassError(
-      visible(
-        `${student.id} has two grades for lab ${id}, in ${folderOf(work)} and ${folderOf(second.work)}; name only one of the results`,
-      ),
-    );
-  }
-  // One grading says that nothing was handed in, but another has a submission that still waits for its grade.
-  if (isMissing(work) && works.length > 1) return null;
-  const stored = labOf(submission.results, id);
-  if (stored === undefined) return null;
-  // The lab goes through three stages: `stored` by the grading, `scored` by the course file, and `final` after the cap
-  // of the command line.
-  const results = { ...submission.results, labs: [stored] };
-  const [scored = stored] = book.course?.rescore(results, work.grading.path).labs ?? [];
-  const final = book.safetyCap === null ? scored : capped(scored, book.safetyCap);
-  const finalResults = { ...results, labs: [final] };
+}
 
-  const steps = submissionSteps(work, submission);
-  if (scored.earned !== stored.earned || scored.points !== stored.points) {
-    const text = `The weights or the cap of the course have changed since the grading, which gave ${stored.earned} of ${counted(stored.points, 'point')}.`;
-    steps.push({ kind: 'course', text, source: `${book.course?.course.file}` });
-  }
-  if (final.earned !== scored.earned) {
-    const text = `The cap for a broken safety rule is ${book.safetyCap} %.`;
-    steps.push({ kind: 'cap', text, source: '--safety-cap' });
-  }
-  // The texts of the steps must name no hidden scenario, because a student can get them before the due date.
-  const losses = redactFor('student', finalResults).labs.flatMap(lossesOf);
-  steps.push(...lossSteps(final, losses, submission, fileOf(work, 'result.json')));
+/** Returns the account of a lab before late days and corrections. */
+function beginLab(
+  works: readonly StudentWork[],
+  id: string,
+  { student, calendar, term }: { student: Student; calendar: StudentCalendar; term: TermContext },
+): LabAccount {
+  const { book } = term;
+  const work = workFor(id, { ...student, works });
+  const upload = uploadOf(work);
+  const stored = work && storedLab(work, id, book);
+  const gradings = book.gradings.filter(({ labs }) => labs.includes(id));
+  const missing: AccountStep = {
+    kind: 'missing',
+    text: 'No submission was found, so the lab adds 0 to a sum of labs.',
+    source: gradings.map(({ path }) => path).join(', '),
+  };
+  const { points = 0, grade = null, possible = term.possible.get(id) ?? 0 } = stored ?? {};
+  const steps = [...(stored?.steps ?? (work === null ? [missing] : []))];
+  const draft = upload && listedRows(student, id, term).at(-1);
+  if (draft?.isDraft)
+    steps.unshift({ kind: 'draft', text: 'The upload is a draft.', source: draft.source });
 
-  // The student has no submission, but one with an unclear owner may be theirs. So the lab gets no grade, rather than
-  // 0.
-  if (submission.match === 'contested') {
-    const text = 'A submission may be from this student, but its owner is not known yet.';
-    const step = { kind: 'not graded', text, source: fileOf(work, 'submission.json') } as const;
-    return {
-      id,
-      possible: final.points,
-      steps: [step],
-      points: null,
-      work,
-      grade: null,
-      ...ON_TIME,
-    };
-  }
-  const [grade = null] = redactFor(book.audience, finalResults).labs;
+  const doubts =
+    work !== null && upload !== null
+      ? [doubtAboutUpload(work, upload, points)]
+      : gradings.map((one) => term.checkAbsence(student, one, term.rowsOf(student, one)));
+  const doubt =
+    doubts.find((one) => one !== null) ??
+    doubtAboutDueDate(calendar.dueIn(id), { now: book.now, hasUpload: upload !== null });
+  const isExtraCredit = term.extraCredit.includes(id);
   return {
     id,
-    possible: final.points,
+    possible,
     steps,
-    points: final.earned,
+    points: doubt ?? points,
     work,
     grade,
-    ...ON_TIME,
+    days: 0,
+    percent: 100,
+    isExtraCredit,
   };
 }
 
-const ON_TIME = { days: 0, percent: 100 } as const;
-
 /**
- * The steps that explain the lost points of a lab: failed scenarios, the deduction, and the cap.
+ * Returns a student's work for a lab. Several gradings can have the lab, such as those of two sections.
  *
- * @param file - The path of the stored results.
+ * @throws ClassError if two of them have a grade for the student.
  */
-function lossSteps(
-  lab: LabGrade,
-  losses: readonly Loss[],
-  { unreadable }: StoredSubmission,
-  file: string,
-): AccountStep[] {
-  const reasons = (kind: Loss['kind']): string[] =>
-    losses.flatMap((loss) => (loss.kind === kind ? loss.text : []));
-  const steps: AccountStep[] = [];
-  // An unreadable submission already has a step that explains its points.
-  if (unreadable === null)
-    for (const text of reasons('scenarios')) steps.push({ kind: 'scenarios', text, source: file });
-  for (const text of reasons('deduction')) {
-    const source = `${file}: ${harmlessRulesOf(chargedIn(lab.scenarios)).join(', ')}`;
-    steps.push({ kind: 'deduction', text, source, points: beforeCap(lab) });
+function workFor(lab: string, { id, works }: Student): StudentWork | null {
+  const all = works.filter(({ grading }) => grading.labs.includes(lab));
+  const [first, second] = all.filter(({ submission }) => 'results' in submission);
+  if (first !== undefined && second !== undefined) {
+    throw new ClassError(
+      `${printable(id)} has two grades for lab ${lab}, in ${first.grading.path} and ${second.grading.path}; name only one of the results`,
+    );
   }
-  if (lostByKind(lab).cap > 0) {
-    const source = `${file}, scenario ${lab.cap?.scenario}`;
-    const [text = 'A run broke a safety rule.'] = reasons('cap');
-    steps.push({ kind: 'cap', text, source, points: lab.earned });
-  }
-  return steps;
-}
-
-/** The steps that say which submission counts, or why there is none to grade. They change no points. */
-function submissionSteps(
-  work: StudentWork,
-  { people, unreadable, attempt, attempts }: StoredSubmission,
-): AccountStep[] {
-  const source = fileOf(work, 'submission.json');
-  if (isMissing(work)) return [{ kind: 'missing', text: 'Nothing was handed in.', source }];
-  const steps: AccountStep[] = [];
-  if (people.length > 1) {
-    const text = `The points are those of the submission "${work.submission.id}", by a group of ${people.length}.`;
-    steps.push({ kind: 'group', text, source });
-  }
-  if (attempts !== undefined) {
-    const text = `Attempt ${attempt} of ${attempts} counts, because no other keeps more points.`;
-    steps.push({ kind: 'attempt', text, source });
-  }
-  if (unreadable !== null) {
-    steps.push({
-      kind: 'unreadable',
-      text: `The grader could not read the Raft: ${unreadable}.`,
-      source,
-    });
-  }
-  return steps;
-}
-
-/**
- * Returns the account of a lab in which a student has no results. It has 0 points only if the student has certainly
- * handed in nothing. In any doubt, it is "not graded".
- *
- * @param doubles - The students of the same name whom no id tells from this one.
- */
-function withoutGrade(
-  { works }: Student,
-  id: string,
-  all: readonly GradedClass[],
-  doubles: readonly Student[],
-): Omit<LabAccount, 'possible'> {
-  const gradings = all.filter(({ labs }) => labs.includes(id));
-  const work =
-    works.find((one) => gradings.includes(one.grading) && !('results' in one.submission)) ?? null;
-  // An ungraded submission of unknown people may be this student's.
-  const incomplete = gradings.find(
-    ({ isWhole, ungraded }) => !isWhole || ungraded.some(({ people }) => people.length === 0),
-  );
-  const lab = (points: number | null, step: AccountStep) =>
-    ({ id, steps: [step], points, work, grade: null, ...ON_TIME }) as const;
-  if (work !== null) {
-    const text = 'The submission is not graded yet, because its grading failed or was interrupted.';
-    return lab(null, { kind: 'not graded', text, source: `${work.grading.path}/${UNGRADED}` });
-  }
-  if (incomplete !== undefined) {
-    const text = 'No submission was found so far, but the grading is not complete.';
-    return lab(null, { kind: 'not graded', text, source: incomplete.path });
-  }
-  // A namesake's submission may be this student's. But if one grading has both of them, they are two people.
-  const sharesGrading = (other: Student): boolean =>
-    other.works.some(({ grading }) => works.some((own) => own.grading === grading));
-  const doubt = doubles
-    .filter((one) => !sharesGrading(one))
-    .flatMap((one) => one.works)
-    .find((one) => gradings.includes(one.grading) && !isMissing(one));
-  if (doubt !== undefined) {
-    const text = 'A submission has this name, but several students do. Its owner is not known yet.';
-    const source = `${fileOf(doubt, 'submission.json')}; regrade with a --roster that has ids`;
-    return lab(null, { kind: 'not graded', text, source });
-  }
-  const source = gradings.map(({ path }) => path).join(', ');
-  return lab(0, {
-    kind: 'missing',
-    text: 'No submission was found, so the lab adds 0 to a sum of labs.',
-    source,
-  });
-}
-
-/** Subtracts the late penalty from each graded lab. */
-function afterLateDays(
-  labs: readonly LabAccount[],
-  all: readonly Lateness[],
-  policy: LatePolicy,
-): readonly LabAccount[] {
-  const claims = all.flatMap((lateness) => {
-    const { points = null, isExtraCredit = false } =
-      labs.find(({ id }) => id === lateness.lab) ?? {};
-    return points === null ? [] : { lateness, points, isExtraCredit };
-  });
-  const shares = spendBudget(claims, policy);
-  return labs.map((lab) => {
-    const claim = claims.find(({ lateness }) => lateness.lab === lab.id);
-    const share = shares.get(lab.id);
-    if (claim === undefined || share === undefined) return lab;
-    const { days } = claim.lateness;
-    const percent = percentKept(policy, days, share.used);
-    const points = pointsKept(claim.points, percent);
-    const steps = [...lab.steps, ...latenessSteps(claim, share, policy)];
-    if (points !== claim.points) {
-      const { text } = lateLoss({ days, points: pointsLost(claim.points, percent) });
-      steps.push({ kind: 'late', text, source: policy.file, points });
-    }
-    return { ...lab, steps, points, days, percent };
-  });
-}
-
-/** The steps that explain how the late days were counted. They change no points. */
-function latenessSteps(
-  { lateness: { days, extension, submitted }, isExtraCredit }: BudgetClaim,
-  { used, taken }: BudgetShare,
-  policy: LatePolicy,
-): AccountStep[] {
-  const steps: AccountStep[] = [];
-  if (extension !== null) {
-    const text = `An extension moves the due date by ${counted(extension.days, 'day')}.`;
-    steps.push({ kind: 'extension', text, source: extension.source });
-  }
-  if (days > 0 && submitted !== null) {
-    const takers = isExtraCredit ? 'Other labs' : 'Earlier labs';
-    const others = taken > 0 ? ` ${takers} used ${counted(taken, 'day')} of the budget.` : '';
-    const text = `Handed in ${submitted.time}, ${counted(days, 'day')} late. ${penaltyText(policy, days, used)}${others}`;
-    steps.push({ kind: 'late', text, source: `${submitted.source}; ${policy.file}` });
-  }
-  return steps;
+  // One grading can say that nothing was handed in, while another has an upload that waits for its grade.
+  return all.find((work) => !isMissing(work)) ?? first ?? null;
 }

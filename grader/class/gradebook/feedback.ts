@@ -29,22 +29,19 @@ import {
   type LabAccount,
   resultsOf,
 } from './account.ts';
-import {
-  columnLine,
-  NOTHING_LOST,
-  outcomeText,
-  type ScaledColumn,
-  totalLine,
-  withoutExcused,
-} from './final-grade.ts';
+import type { BookCell } from './cell.ts';
+import { isDoubt } from './doubt.ts';
+import { cellLine, NOTHING_LOST, outcomeText, totalLine, visibleLabs } from './final-grade.ts';
 import { isMissing, type StudentWork } from './students.ts';
 
 export interface FeedbackSources {
   readonly directories: readonly ResultsDirectory[];
   readonly audience: Audience;
-  /** Returns a student's columns in the gradebook. */
-  readonly columnsOf: (account: Account) => readonly ScaledColumn[];
+  /** Returns a student's cells in the gradebook. */
+  readonly cellsOf: (account: Account) => readonly BookCell[];
 }
+
+export const DIFFERENT_FEEDBACK = 'Not in the zip, because their partners would read it too';
 
 export interface Feedback {
   readonly text: string;
@@ -55,20 +52,23 @@ export interface Feedback {
 /**
  * Writes the feedback on the labs in `ids`. If a column of the gradebook adds up one of them and other labs, the
  * feedback also states the points of those other labs, but nothing about their tests.
+ *
+ * @returns `null` if any of these points are in doubt.
  */
 export async function writeFeedback(
   account: Account,
   ids: readonly string[],
   sources: FeedbackSources,
-): Promise<Feedback> {
-  const columns = sources
-    .columnsOf(account)
-    .filter(({ labs }) => labs.some((id) => ids.includes(id)));
+): Promise<Feedback | null> {
+  const cells = sources
+    .cellsOf(account)
+    .filter(({ column }) => column.labs.some((id) => ids.includes(id)));
   const covered = account.labs.filter(({ id }) => ids.includes(id));
   // The labs whose points the feedback states.
-  const counting = withoutExcused(account, columns).labs.filter(
-    (lab) => covered.includes(lab) || columns.some(({ labs }) => labs.includes(lab.id)),
+  const counting = visibleLabs(account, cells).filter(
+    ({ id }) => ids.includes(id) || cells.some(({ column }) => column.labs.includes(id)),
   );
+  if (counting.some(({ points }) => isDoubt(points))) return null;
 
   const paragraphs: string[] = [];
   for (const work of new Set(covered.flatMap((lab) => lab.work ?? []))) {
@@ -79,9 +79,9 @@ export async function writeFeedback(
     covered.includes(lab) ? explainPoints(lab, account) : [labLine(lab)],
   );
   const grade =
-    columns.length === 0
+    cells.length === 0
       ? [totalLine(counting)]
-      : ['Your grade:', ...columns.map((column) => `  ${columnLine(account, column)}`)];
+      : ['Your grade:', ...cells.map((cell) => `  ${cellLine(account, cell)}`)];
   paragraphs.push(points.map(plainly).join('\n'), grade.map(plainly).join('\n'));
 
   const isOfOtherHandIn = (lab: LabAccount): boolean => !covered.includes(lab);
@@ -102,9 +102,11 @@ async function describeTests(
   { directories, audience }: FeedbackSources,
 ): Promise<readonly string[]> {
   const { submission, grading } = work;
-  if (!('results' in submission) || isMissing(work)) return [];
+  // A correction that settles a doubt leaves no grade, because the upload may be somebody else's.
+  const hasGrade = account.labs.some(({ grade, points }) => grade !== null && !isDoubt(points));
+  if (!('results' in submission) || isMissing(work) || !hasGrade) return [];
   const tested = account.labs.flatMap((lab) => {
-    const { grade, isExtraCredit = false } = lab;
+    const { grade, isExtraCredit } = lab;
     const hasRuns = grade !== null && unplayable({ labs: [grade] }) === null;
     return hasRuns && !isUnattempted(lab, account) ? { grade, isExtraCredit } : [];
   });
@@ -162,9 +164,7 @@ function explainPoints(lab: LabAccount, account: Account): readonly string[] {
 function reasonsFor(lab: LabAccount, account: Account): readonly string[] {
   if (isUnattempted(lab, account)) return [NOTHING_LOST];
   const grade = labOf(resultsOf(account), lab.id);
-  const withoutResults = lab.steps.filter(
-    ({ kind }) => kind === 'missing' || kind === 'not graded',
-  );
+  const withoutResults = lab.steps.filter(({ kind }) => kind === 'missing');
   if (grade === undefined || withoutResults.length > 0)
     return withoutResults.map(({ text }) => text);
   const hasHiddenRuns = isOnlySum(grade) && unplayable({ labs: [grade] }) === null;
@@ -177,17 +177,15 @@ function reasonsFor(lab: LabAccount, account: Account): readonly string[] {
 /**
  * Returns the results folders that have one of the labs in `ids`.
  *
- * @param extraCredit - Further labs that these folders may have. The feedback states only their points, so it reveals
- * nothing.
+ * @param allowed - These labs and their extra credit. The feedback states only the points of that, so it reveals nothing.
  * @throws ClassError if a folder also has any other lab. Its stored feedback would reveal that lab's hidden seeds.
  */
 export function gradingsOf<Grading extends { readonly manifest: Pick<Manifest, 'labs'> }>(
   ids: readonly string[],
   all: readonly Grading[],
-  extraCredit: readonly string[] = [],
+  allowed: readonly string[],
 ): readonly Grading[] {
   const chosen = all.filter(({ manifest }) => manifest.labs.some(({ id }) => ids.includes(id)));
-  const allowed = [...ids, ...extraCredit];
   const other = chosen
     .flatMap(({ manifest }) => manifest.labs)
     .find(({ id }) => !allowed.includes(id));

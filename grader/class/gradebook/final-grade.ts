@@ -2,20 +2,9 @@
  * Puts a student's final grade into words, such as `Your grade: 16 of 20 points`. Every kind of feedback ends with it.
  */
 import { counted } from '../../run/report/words.ts';
-import { type Account, type LabAccount, scaledPoints, totalOf } from './account.ts';
-import { isExempt } from './marks.ts';
-
-/** A column of the gradebook with its labs. */
-export interface ScaledColumn {
-  readonly title: string;
-  readonly labs: readonly string[];
-  /** `null` if only the platform knows the points for a full score. */
-  readonly points: number | null;
-  /** Set if the column takes no more than its points. */
-  readonly isCapped?: true;
-  /** The entry that the student already has in the platform's gradebook, such as `EX`, if no grade replaces it. */
-  readonly kept?: string | undefined;
-}
+import { type Account, type LabAccount, totalOf } from './account.ts';
+import { type BookCell, isExempt, labsIn } from './cell.ts';
+import { isDoubt } from './doubt.ts';
 
 /** The title of a column that is an assignment of unknown name. */
 export const UNNAMED_COLUMN = 'The assignment';
@@ -24,8 +13,8 @@ export const UNNAMED_COLUMN = 'The assignment';
 export const NOTHING_LOST = 'Extra credit is optional, so you lose nothing.';
 
 /** Returns a line such as `Raft (lab 2A + 2B): 16 of 20 points`. */
-export function columnLine(account: Account, column: ScaledColumn): string {
-  return `${column.title} (lab ${column.labs.join(' + ')}): ${gradeText(account, column)}`;
+export function cellLine(account: Account, cell: BookCell): string {
+  return `${cell.column.title} (lab ${cell.column.labs.join(' + ')}): ${gradeText(account, cell)}`;
 }
 
 /** Returns the grade of a gradebook that has no columns of the instructor: the sum of the labs. */
@@ -34,30 +23,37 @@ export function totalLine(labs: readonly LabAccount[]): string {
   return `Your grade: ${outcomeText({ ...totalOf(labs), isExtraCredit })}`;
 }
 
-interface PointsEarned extends Pick<LabAccount, 'points' | 'possible'> {
-  readonly isExtraCredit?: boolean;
-}
-
-export function outcomeText({ points, possible, isExtraCredit }: PointsEarned): string {
-  if (points === null) return isExtraCredit ? 'extra credit, no grade yet' : 'no grade yet';
+export function outcomeText({
+  points,
+  possible,
+  isExtraCredit,
+}: Pick<LabAccount, 'points' | 'possible' | 'isExtraCredit'>): string {
+  if (isDoubt(points)) return isExtraCredit ? 'extra credit, no grade yet' : 'no grade yet';
   return `${points} of ${counted(possible, 'point')}${isExtraCredit ? ' of extra credit' : ''}`;
 }
 
-/** Leaves out each lab from which the student is excused, by a mark such as `EX` in all its columns. */
-export function withoutExcused(account: Account, columns: readonly ScaledColumn[]): Account {
-  const isExcused = ({ id }: LabAccount): boolean => {
-    const own = columns.filter(({ labs }) => labs.includes(id));
-    return own.length > 0 && own.every(({ kept = '' }) => isExempt(kept));
-  };
-  return { ...account, labs: account.labs.filter((lab) => !isExcused(lab)) };
+/**
+ * Returns the labs as the student may see them. It leaves out a lab from which the student is excused in all its
+ * columns. A doubt about a cell hides the points of its labs.
+ */
+export function visibleLabs({ labs }: Account, cells: readonly BookCell[]): readonly LabAccount[] {
+  return labs.flatMap((lab) => {
+    const own = cells.filter(({ column }) => column.labs.includes(lab.id));
+    if (own.length > 0 && own.every((cell) => cell.kind === 'kept' && isExempt(cell.entry)))
+      return [];
+    const { doubt = lab.points } = own.find((cell) => cell.kind === 'doubt') ?? {};
+    return isDoubt(doubt) ? { ...lab, points: doubt, steps: [], grade: null, days: 0 } : lab;
+  });
 }
 
-function gradeText(account: Account, { labs, points, kept, isCapped }: ScaledColumn): string {
-  if (kept !== undefined)
-    return isExempt(kept) ? `excused (${kept} in the gradebook)` : `${kept}, as in the gradebook`;
-  const scale = points ?? totalOf(account.labs.filter(({ id }) => labs.includes(id))).possible;
-  const grade = scaledPoints(account, { labs, points: scale });
-  if (grade === null) return 'no grade';
-  const text = `${isCapped ? Math.min(grade, scale) : grade} of ${counted(scale, 'point')}`;
+export function gradeText(account: Account, cell: BookCell): string {
+  if (cell.kind === 'doubt') return 'no grade yet';
+  if (cell.kind === 'kept') {
+    if (isExempt(cell.entry)) return `excused (${cell.entry} in the gradebook)`;
+    return cell.entry === '' ? 'no grade' : `${cell.entry}, as in the gradebook`;
+  }
+  const { points } = cell.column;
+  const maximum = points ?? totalOf(labsIn(account, cell.column)).possible;
+  const text = `${cell.grade} of ${counted(maximum, 'point')}`;
   return points === null ? `${text}, before the gradebook scales them` : text;
 }

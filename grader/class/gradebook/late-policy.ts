@@ -3,7 +3,7 @@
 import { parse, type ValueNode } from '@humanwhocodes/momoa';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { decodeText } from '../../base/decode.ts';
-import type { Course, CourseLatePolicy } from '../../grade/course/course.ts';
+import type { CourseLatePolicy } from '../../grade/course/course.ts';
 import { DAY_MS } from '../../grade/course/zones.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
@@ -126,20 +126,6 @@ function problemOf({ instancePath, message, propertyName, params }: ErrorObject)
   return `${instancePath} ${message}`;
 }
 
-/**
- * Returns the policy that applies; `null` if there is none. A policy from `--late` replaces that of the course. The
- * course's due dates apply where neither that policy nor `--due` gives one.
- */
-export function policyOf(
-  course: Course | null,
-  flags: { readonly policy: LatePolicy | null; readonly due: string | undefined },
-): LatePolicy | null {
-  const policy = flags.policy ?? (course?.late ? { ...course.late, file: course.file } : null);
-  if (policy === null || course === null || flags.due !== undefined) return policy;
-  const dates = course.labs.flatMap(({ id, due }) => (due === null ? [] : [[id, due] as const]));
-  return { ...policy, due: { ...Object.fromEntries(dates), ...policy.due } };
-}
-
 export const MINUTE_MS = 60_000;
 
 /**
@@ -153,6 +139,7 @@ export function daysLate(
   deadline: Deadline = (days) => days * DAY_MS,
 ): number {
   const lateMs = time - deadline(0);
+  if (lateMs === Infinity) return Infinity;
   if (lateMs <= policy.graceMinutes * MINUTE_MS) return 0;
   // A day can have 23 or 25 hours. So the count begins one day below the estimate, and goes up from there.
   let days = Math.max(1, Math.ceil(lateMs / DAY_MS) - 1);

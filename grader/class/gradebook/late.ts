@@ -1,218 +1,189 @@
 /**
- * Counts the late days of each student in each lab. `late-policy.ts` and `budget.ts` then turn the days into points.
+ * Subtracts the late penalty from the labs of one student.
  *
- * The count needs three facts: the lab's due date, the student's extension, and the time of the submission. That time
- * comes from the instructor's list (`listed-times.ts`), or else from the platform's export of the uploads.
+ * The time of an upload can be uncertain (`upload-time.ts`). So the penalty is computed for the fewest and for the most
+ * late days that the upload can have. If the points are the same, they count. Otherwise the lab gets a doubt.
  */
-import type { Course } from '../../grade/course/course.ts';
-import { DAY_MS, offsetIn, splitZone } from '../../grade/course/zones.ts';
-import { ClassError } from '../class-error.ts';
-import type { StoredSubmission } from '../directory.ts';
-import { printable } from '../intake/unreadable.ts';
-import { isOtherName } from '../lists/full-names.ts';
-import { byPlatformId, matchRows } from '../lists/match-rows.ts';
-import { hasClock, readDue, readTime, zoneOf } from '../times.ts';
-import { type Deadline, deadlineOf } from './deadline.ts';
-import { daysLate, type LatePolicy } from './late-policy.ts';
-import { type ListedTime, listedTimes } from './listed-times.ts';
-import type { Remarks } from './remarks.ts';
-import { attemptsOf, fileOf, type GradedClass, isMissing, type Student } from './students.ts';
+import { lateLoss } from '../../run/report/losses.ts';
+import { counted } from '../../run/report/words.ts';
+import type { AccountStep, LabAccount } from './account.ts';
+import { type BudgetClaim, type BudgetShare, spendBudget } from './budget.ts';
+import { type Doubt, isDoubt, regradeCommand } from './doubt.ts';
+import type { DueDates, OwnDueDate } from './due-dates.ts';
+import {
+  daysLate,
+  type LatePolicy,
+  penaltyText,
+  percentKept,
+  pointsKept,
+  pointsLost,
+} from './late-policy.ts';
+import type { ListedUpload } from './listed-times.ts';
+import { type StudentWork, uploadOf } from './students.ts';
+import { readStated, type TimeSpan, timeSpanOf } from './upload-time.ts';
 
 export interface LateRules {
   readonly policy: LatePolicy;
-  /** The due date of all labs for which the policy has none, with a time zone. */
-  readonly due: string | null;
-  /** The ids of the labs that share the budget of late days, also those without results. */
-  readonly labs: readonly string[];
-  readonly course: Course | null;
+  readonly dates: DueDates;
+  /** The required labs that share the budget of late days, but have no results. */
+  readonly withoutResults: readonly string[];
 }
 
-/** The late days of one student in one lab. */
-export interface Lateness {
-  readonly student: Student;
-  readonly submission: StoredSubmission;
-  readonly lab: string;
-  readonly due: DueDate;
-  /** `null` if the submission counts as on time without a known time. */
-  readonly submitted: ListedTime | null;
-  /** That time, in milliseconds. */
-  readonly time?: number;
-  readonly extension: GrantedDays | null;
-  /** The started days after the due date and the extension, free days included. */
-  readonly days: number;
+/** The facts about one student that the penalty depends on. */
+export interface StudentCalendar {
+  dueIn(lab: string): OwnDueDate;
+  rowsOf(work: StudentWork): readonly ListedUpload[];
+  /** True if a correction sets the points of the lab. */
+  isSettled(lab: string): boolean;
 }
 
-interface DueDate {
-  readonly text: string;
-  /** `deadline(0)` is the due date in milliseconds, and `deadline(n)` the end of the nth day after it. */
-  readonly deadline: Deadline;
+/** A lab with an upload. `days` and `time` are the most favourable ones. */
+interface LateLab extends BudgetClaim {
+  readonly account: LabAccount;
+  readonly daysMost: number;
+  readonly span: TimeSpan;
+  readonly ownDue: OwnDueDate;
 }
 
-/** An extension. Its source is the file and the line that grant it. */
-interface GrantedDays {
-  readonly days: number;
-  readonly source: string;
-}
-
-/**
- * Returns the late days in each graded lab that a student handed in, for each stored attempt.
- *
- * @throws ClassError if a due date or the time of a submission is missing or unlikely.
- */
-export function latenessOf(
-  { gradings, students }: { gradings: readonly GradedClass[]; students: readonly Student[] },
+export function afterLateDays(
+  labs: readonly LabAccount[],
+  calendar: StudentCalendar,
   rules: LateRules,
-  remarks: Remarks,
-): readonly Lateness[] {
-  const extensions = extensionsOf(students, rules.policy, remarks);
-  const withoutTime = new Set<string>();
-  const all = gradings.flatMap((grading) => {
-    const dates = grading.labs.map((lab) => [lab, dueDateOf(lab, rules, remarks)] as const);
-    if (new Set(dates.map(([, due]) => due.deadline(0))).size > 1)
-      remarks.warn(oneUploadText(grading));
-
-    // Each attempt of each student in this grading, with the time that the list has for the student.
-    const listed = listedTimes(grading, students, rules.course?.columns ?? [], remarks);
-    const works = students.flatMap((student) =>
-      student.works
-        .filter((work) => work.grading === grading)
-        .flatMap((stored) =>
-          attemptsOf(stored).map((work) => ({ student, work, inList: listed.get(stored) })),
-        ),
-    );
-
-    return works.flatMap(({ student, work, inList }) => {
-      const { submission } = work;
-      if (!('results' in submission) || isMissing(work)) return [];
-      // A list has the time of the last attempt. An earlier attempt gets that time only if the export says nothing.
-      const isEarlierAttempt = submission.attempt !== submission.attempts;
-      const isDatedByExport = submission.submitted !== null || submission.isLate === false;
-      const fromList = isEarlierAttempt && isDatedByExport ? undefined : inList;
-      const fromExport = submission.submitted
-        ? { time: submission.submitted, source: fileOf(work, 'submission.json') }
-        : null;
-      const submitted = fromList ?? fromExport;
-      // A submission that the platform marks as on time needs no time.
-      if (submitted === null && submission.isLate !== false) {
-        // If the last upload had no Raft, an earlier one was graded. A worksheet cannot have the time of that one.
-        if (submission.hasSkippedUpload && grading.times?.isWorksheet)
-          remarks.warn(WITHOUT_TIME, [printable(student.id)]);
-        else withoutTime.add(student.id);
-      }
-      return dates.map(([lab, due]): Lateness => {
-        const extension = extensions.get(student)?.(lab) ?? null;
-        const facts = { student, submission, lab, due, submitted, extension, days: 0 };
-        if (submitted === null) return facts;
-        if (fromList !== undefined) refuseFarTime(fromList, facts);
-        const deadline: Deadline = (days) => due.deadline((extension?.days ?? 0) + days);
-        const time = readTime(submitted.time, zoneOf(due.text));
-        return { ...facts, time, days: daysLate(rules.policy, time, deadline) };
-      });
-    });
+): readonly LabAccount[] {
+  const { policy } = rules;
+  const claims = labs.flatMap((lab) => countLateDays(lab, calendar, rules) ?? []);
+  const shares = spendBudget(claims, policy);
+  // The required labs that may need more days from the budget than they have taken.
+  const open = labs.filter(({ id, points, isExtraCredit }) => {
+    const claim = claims.find(({ lab }) => lab === id);
+    const mayBeLater = claim && claim.daysMost > Math.max(claim.days, policy.freeDays);
+    return !isExtraCredit && !calendar.isSettled(id) && (isDoubt(points) || mayBeLater);
   });
-  if (withoutTime.size > 0) {
-    throw new ClassError(
-      `no submission time found for ${quoted([...withoutTime])}; add --submitted with Canvas's report "Late Assignments", Moodle's grading worksheet, or your own list of times with the names from the first column of grades.csv`,
-    );
-  }
-  return all;
+  return labs.map((lab) => {
+    const [claim, share] = [claims.find(({ account }) => account === lab), shares.get(lab.id)];
+    if (claim === undefined || share === undefined) return lab;
+    const { days } = claim;
+    const percent = percentKept(policy, days, share.used);
+    const points = pointsKept(claim.points, percent);
+    const steps = [...lab.steps, ...explainDays(claim, share, policy)];
+    if (points !== claim.points) {
+      const { text } = lateLoss({ days, points: pointsLost(claim.points, percent) });
+      steps.push({ kind: 'late', text, source: policy.file, points });
+    }
+    const doubt =
+      doubtAboutTime(claim, share, policy) ??
+      (share.used > 0 ? doubtAboutBudget(claim, open, rules) : null) ??
+      (points < claim.points ? doubtAboutAttempt(claim, labs, rules) : null);
+    return { ...lab, steps, points: doubt ?? points, days, percent };
+  });
 }
 
-const WITHOUT_TIME =
-  'an earlier upload was graded, and the worksheet has only the time of the last one. Unless your own list of times says otherwise, these students are on time';
-
-/**
- * Returns the due date of a lab: that of the policy, or else that of `--due`. Warns if the sources disagree.
- *
- * For a named zone, it also prints the offset, because an old Node.js can have outdated rules for the zone.
- */
-function dueDateOf(lab: string, { policy, due, course }: LateRules, remarks: Remarks): DueDate {
-  const text = policy.due?.[lab] ?? due;
-  if (text === null) {
-    throw new ClassError(
-      `lab ${lab} has no due date; add it to the late policy or the course file, or add --due <time>`,
-    );
-  }
-  const deadline = deadlineOf(text);
-  const { name } = splitZone(text);
-  if (name !== undefined) {
-    remarks.print(
-      `Lab ${lab} is due ${text}, at the offset ${offsetIn(name, readDue(text))} (zone data ${process.versions['tz']} of Node.js).`,
-    );
-  }
-  if (due !== null && due !== text) {
-    remarks.warn(`lab ${lab} is due ${text}, as ${policy.file} says. --due does not apply to it.`);
-  }
-  const announced = course?.labs.find(({ id }) => id === lab)?.due ?? text;
-  if (deadlineOf(announced)(0) !== deadline(0))
-    remarks.warn(`lab ${lab} is due ${text}, although ${course?.file} says ${announced}.`);
-  if (!hasClock(text)) {
-    remarks.warn('a due date without a time of day counts as 00:00; add the time for', [
-      `lab ${lab}`,
-    ]);
-  }
-  return { text, deadline };
+/** Returns `null` for a lab without a graded upload. */
+function countLateDays(
+  account: LabAccount,
+  calendar: StudentCalendar,
+  { policy, dates }: LateRules,
+): LateLab | null {
+  const { id, work, points, isExtraCredit } = account;
+  const [record, due] = [uploadOf(work), dates.get(id)];
+  if (work === null || record === null || due === undefined || isDoubt(points)) return null;
+  const ownDue = calendar.dueIn(id);
+  const { deadline, unreadable } = ownDue;
+  const span = timeSpanOf({ work, record, rows: calendar.rowsOf(work) }, due, deadline(0));
+  const days = unreadable === undefined ? daysLate(policy, span.earliest, deadline) : 0;
+  const daysMost = daysLate(policy, span.latest, deadline);
+  const claim = { lab: id, due: due.time, time: span.earliest, days, points, isExtraCredit };
+  return { ...claim, account, daysMost, span, ownDue };
 }
 
-/** The warning for a results folder whose labs have different due dates. */
-function oneUploadText({ path, labs }: GradedClass): string {
-  const folders = labs.map((lab) => `results-${lab}`);
-  return `${path} has one upload of each student for labs ${labs.join(' and ')}, which have different due dates. An upload for the later date counts as late for the earlier one. Grade the uploads of each date by themselves, as with \`class grade <uploads> --lab ${labs[0]} --out ${folders[0]}\`, and then run \`class gradebook ${folders.join(' ')}\`.`;
-}
-
-/** The most days between a listed time and its due date: longer than a course, but less than a year. */
-const DISTANCE_DAYS_MAX = 300;
-
-/** Refuses a listed time so far from the due date that one of the two probably has the wrong year. */
-function refuseFarTime({ time, source }: ListedTime, { student, due, extension }: Lateness): void {
-  const days = Math.round((readTime(time, zoneOf(due.text)) - due.deadline(0)) / DAY_MS);
-  if (-DISTANCE_DAYS_MAX <= days && days <= DISTANCE_DAYS_MAX + (extension?.days ?? 0)) return;
-  throw new ClassError(
-    `${source}: the time "${printable(time)}" of ${printable(student.id)} is ${Math.abs(days)} days ${days < 0 ? 'before' : 'after'} the due date ${due.text}; correct the list of times or the due date`,
+function doubtAboutTime(
+  { account, points, days, daysMost, span, ownDue: { unreadable } }: LateLab,
+  { taken }: BudgetShare,
+  policy: LatePolicy,
+): Doubt | null {
+  // A newer upload can also have better code.
+  if (span.isOutdated && points < account.possible) return span.doubt;
+  const budget = (policy.budgetDays ?? 0) - taken;
+  const [most, least] = [days, daysMost].map((count) =>
+    pointsKept(points, percentKept(policy, count, budget)),
   );
+  if (most === least) return null;
+  if (unreadable === undefined) return span.doubt;
+  return {
+    cause: 'The platform shows a due date that the kit cannot read.',
+    remedy: `Add the student's extra days to "extensions" in ${policy.file}, or 0 if there are none.`,
+    detail: `${unreadable.text} (${unreadable.source})`,
+  };
 }
 
-/** Lists names. A name such as `Lovelace, Ada` gets quotes. */
-function quoted(names: readonly string[]): string {
-  return names.map((name) => printable(name.includes(',') ? `"${name}"` : name)).join(', ');
-}
-
-/** Returns, for each student who has an extension, its days by lab. */
-function extensionsOf(
-  students: readonly Student[],
-  { extensions = {}, places, file }: LatePolicy,
-  remarks: Remarks,
-): ReadonlyMap<Student, (lab: string) => GrantedDays | null> {
-  const found = new Map<Student, (lab: string) => GrantedDays | null>();
-  const entries = Object.entries(extensions);
-  const withPlatformId = byPlatformId(students);
-  const matches = matchRows(
-    entries.map(([id]) => ({ id, person: {} })),
-    students,
-  );
-  for (const [at, [name, granted]] of entries.entries()) {
-    const source = places.get(name) ?? file;
-    const [student, other] = matches[at]?.students ?? [];
-    const isCertain = student !== undefined && other === undefined && !isOtherName(name, student);
-    if (!isCertain || found.has(student)) {
-      throw new ClassError(
-        `${source}: the late policy has an extension for ${printable(name)}, but this name matches no student, more than one, or one who has another extension; use the name from the first column of grades.csv, once`,
-      );
-    }
-    if (matches[at]?.isByName) {
-      remarks.warn('these extensions match by name only', [
-        `${printable(name)} = ${printable(student.id)} (${source})`,
-      ]);
-    }
-    if (withPlatformId(name).includes(student)) {
-      remarks.warn('these extensions match by a Canvas id or a participant number', [
-        `${printable(name)} = ${printable(student.id)} (${source})`,
-      ]);
-    }
-    found.set(student, (lab) => {
-      const days = typeof granted === 'number' ? granted : granted[lab];
-      return days === undefined ? null : { days, source };
-    });
+/** Doubts a lab that has used days of the budget, if an earlier lab may need them first. */
+function doubtAboutBudget(
+  claim: LateLab,
+  open: readonly LabAccount[],
+  { dates, withoutResults }: LateRules,
+): Doubt | null {
+  // Without a due date, the order of the ids decides.
+  const isEarlier = (lab: string): boolean => {
+    const due = dates.get(lab)?.time ?? claim.due;
+    return due < claim.due || (due === claim.due && lab < claim.lab);
+  };
+  const absent = withoutResults.find(isEarlier);
+  if (absent !== undefined) {
+    return {
+      cause: `Lab ${absent} has no results here, and may have used up the budget of late days.`,
+      remedy: `Grade lab ${absent}. If you name folders of results, name its folder too.`,
+    };
   }
-  return found;
+  const rival = open.find(
+    ({ id, work }) => work !== claim.account.work && (claim.isExtraCredit || isEarlier(id)),
+  );
+  if (rival === undefined) return null;
+  const cause = `The late days of lab ${rival.id} are uncertain, and may use up the budget.`;
+  return {
+    cause,
+    remedy: `Settle that lab first. If it has no times, add its list to --submitted.`,
+  };
+}
+
+/** Doubts a penalty that an earlier upload might have avoided. */
+function doubtAboutAttempt(
+  { account, days, ownDue }: LateLab,
+  labs: readonly LabAccount[],
+  { policy, dates }: LateRules,
+): Doubt | null {
+  const { id, work, isExtraCredit } = account;
+  const [record, due] = [uploadOf(work), dates.get(id)];
+  if (work === null || record === null || due === undefined) return null;
+  const remedy = `To count the best upload, download all attempts, and run ${regradeCommand(work.grading.path, '--attempt best')}`;
+  if (record.hasLostAttempts)
+    return { cause: 'The results have only one of the attempts, and it is late.', remedy };
+  const addsExtraCredit = labs.some(
+    (lab) => lab.isExtraCredit && lab.work === work && lab.points !== 0,
+  );
+  const hasLessLateUpload = [...record.earlier, ...(record.previous ? [record.previous] : [])].some(
+    ({ submitted }) =>
+      submitted === null ||
+      daysLate(policy, readStated(submitted, '', due).time, ownDue.deadline) < days,
+  );
+  const isChosen = record.attempts !== undefined;
+  if (isExtraCredit || isChosen || !addsExtraCredit || !hasLessLateUpload) return null;
+  return {
+    cause:
+      'A late upload with extra credit replaces an earlier one, and makes the required lab late.',
+    remedy,
+  };
+}
+
+/** The steps that explain how the late days were counted. They change no points. */
+function explainDays(
+  { days, span: { stated }, ownDue: { extension }, isExtraCredit }: LateLab,
+  { used, taken }: BudgetShare,
+  policy: LatePolicy,
+): readonly AccountStep[] {
+  const steps = extension === null ? [] : [extension];
+  if (days === 0 || stated === undefined) return steps;
+  const takers = isExtraCredit ? 'Other labs' : 'Earlier labs';
+  const others = taken > 0 ? ` ${takers} used ${counted(taken, 'day')} of the budget.` : '';
+  const text = `Handed in ${stated.text}, ${counted(days, 'day')} late. ${penaltyText(policy, days, used)}${others}`;
+  return [...steps, { kind: 'late', text, source: `${stated.source}; ${policy.file}` }];
 }

@@ -1,304 +1,289 @@
 /**
- * Finds the time at which each student handed in, in the list of times that the instructor gives with `--submitted`.
+ * Finds each student's rows in the lists of `--submitted` and `--worksheet`.
  *
- * The list is Moodle's grading worksheet, Canvas's report of late work, or the instructor's own table. It belongs to
- * one grading, which here means one results folder. A student's "work" is their submission in that grading. The members
- * of a group share a submission, but each has a work of their own.
- *
- * 1. `rowsOfLabs` leaves out the rows about other assignments.
- * 2. `matchTimes` finds the student or the group that each row names.
- * 3. `latestTimes` takes the latest time of each, and tells the instructor why another row is not used.
- * 4. A member of a group who has no row gets the time of the group, or of a partner.
+ * The order of the lists decides nothing. A list belongs to the gradings that its participant numbers, the name of its
+ * assignment or the name of its file point to. If it has none of these, its times decide.
  */
+import { basename } from 'node:path';
 import { ClassError } from '../class-error.ts';
-import type { StoredSubmission } from '../directory.ts';
-import { NOTHING } from '../intake/open-submission.ts';
+import type { Person } from '../formats/person.ts';
+import { foreignNumbers } from '../intake/moodle-groups.ts';
 import { printable } from '../intake/unreadable.ts';
 import { folded } from '../lists/headings.ts';
-import {
-  byPlatformId,
-  grouped,
-  hasOtherNumber,
-  matchRows,
-  type NamedPerson,
-  type RowMatch,
-} from '../lists/match-rows.ts';
+import { grouped } from '../lists/match-rows.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { TimeList, TimeRow } from '../lists/time-list.ts';
-import { readTime } from '../times.ts';
-import type { Remarks } from './remarks.ts';
-import { type GradedClass, isMissing, nameOf, type Student, type StudentWork } from './students.ts';
+import { minuteOf } from '../uploads.ts';
+import type { DueDates } from './due-dates.ts';
+import type { Facts } from './facts.ts';
+import type { GradedClass } from './grading.ts';
+import { MINUTE_MS } from './late-policy.ts';
+import { nameFinder } from './names.ts';
+import type { Student } from './students.ts';
 import { namesAnyLab, namesLab, type WantedColumn } from './targets.ts';
 
-export interface ListedTime {
-  readonly time: string;
+export interface ListedUpload extends TimeRow {
+  readonly list: TimeList;
   /** The file and the line. */
   readonly source: string;
-  /** The cells of the row that can be the student's due date on the platform. They serve only for a warning. */
-  readonly dues?: readonly string[] | undefined;
+}
+
+export interface ListContext {
+  readonly gradings: readonly GradedClass[];
+  /** The labs that the command returns. */
+  readonly selected: readonly string[];
+  readonly dates: DueDates;
+  /** The columns of the course. An assignment can have the name of one. */
+  readonly columns: readonly WantedColumn[];
+  readonly facts: Facts;
 }
 
 /**
- * Returns the listed time of each work that has one.
+ * Returns a function that gives the rows about a student's upload in a grading. A member of a group who has no row gets
+ * those of the partners.
  *
- * @param columns - The gradebook's columns in the course file. They say which labs an assignment has.
- * @throws ClassError if a row with a time names two students.
+ * @throws ClassError if a list can belong to several labs, or a row with a time to several students.
  */
-export function listedTimes(
-  grading: GradedClass,
+export function listedUploads(
+  lists: readonly TimeList[],
   students: readonly Student[],
-  columns: readonly WantedColumn[],
-  remarks: Remarks,
-): ReadonlyMap<StudentWork, ListedTime> {
-  if (grading.times === null) {
-    remarks.print(`Without --submitted, the times of ${grading.path} are those of its uploads.`);
-    return new Map();
-  }
-  const { file, isWorksheet = false } = grading.times;
-  const rows = rowsOfLabs(grading.times, grading, columns, remarks);
-  const entries = entriesOf(grading, students);
-  const works = entries.flatMap(({ work }) => work ?? []);
-  const membersOf = grouped(works, ({ submission }) => [submission]);
-  // A row can name a whole group, by the name of its submission. The group's time needs a key of its own in `times`,
-  // so each group gets a copy of one member's work.
-  const groups = new Map(
-    works
-      .filter(({ submission }) => membersOf(submission).length > 1)
-      .map((work) => [work.submission.id, { ...work }]),
+  context: ListContext,
+): (student: Student, grading: GradedClass) => readonly ListedUpload[] {
+  const numbered = withOwnNumbers(context);
+  const parts = assignParts(lists.flatMap(splitByAssignment), { ...context, numbered });
+  const byGrading = new Map(
+    context.gradings.map((grading) => {
+      const own = parts.filter(({ gradings }) => gradings.includes(grading));
+      return [grading, matchParts(own, { students, grading }, context.facts)];
+    }),
   );
-  const times = latestTimes(rows, {
-    file,
-    isWorksheet,
-    folder: grading.path,
-    matchOf: matchTimes(rows, entries, groups),
-    withPlatformId: byPlatformId(entries),
-    remarks,
-  });
-
-  const result = new Map<StudentWork, ListedTime>();
-  for (const work of works) {
-    const group = groups.get(work.submission.id);
-    const groupTime = group && times.get(group);
-    const partnerTimes = membersOf(work.submission).flatMap((member) => times.get(member) ?? []);
-    const time = times.get(work) ?? groupTime ?? partnerTimes[0];
-    if (time === undefined) continue;
-    if (!times.has(work))
-      remarks.note(`With the time of their group in ${file}`, [printable(nameOf(work))]);
-    result.set(work, time);
-  }
-  return result;
+  return (student, grading) => byGrading.get(grading)?.(student) ?? [];
 }
 
-/** The facts that `latestTimes` needs besides the rows. */
-interface TimeMatching {
-  /** The path of the list. */
-  readonly file: string;
-  readonly isWorksheet: boolean;
-  /** The path of the results folder. */
-  readonly folder: string;
-  readonly matchOf: (row: TimeRow) => RowMatch<StudentEntry> | undefined;
-  /** Finds the students for whom a text is their Canvas id, or their participant number in Moodle. */
-  readonly withPlatformId: (text: string) => readonly StudentEntry[];
-  readonly remarks: Remarks;
-}
-
-/** Returns the latest time in the rows of each work. Every row that is not used gets a note or a warning. */
-function latestTimes(
-  rows: readonly TimeRow[],
-  matching: TimeMatching,
-): ReadonlyMap<StudentWork, ListedTime> {
-  const { file, isWorksheet, folder, matchOf, remarks } = matching;
-  const times = new Map<StudentWork, ListedTime>();
-  const timeOf = ({ submitted }: TimeRow): number => (submitted ? readTime(submitted, 'Z') : 0);
-  const latestFirst = rows.toSorted((one, other) => timeOf(other) - timeOf(one));
-  for (const row of latestFirst) {
-    const { students: named = [], isByName = false } = matchOf(row) ?? {};
-    const [student] = named;
-    const source = `${file}, line ${row.line}`;
-    const item = [`${row.line} ("${printable(labelOf(row))}")`];
-    const note = (text: string): void => remarks.note(`Lines of ${file} that ${text}`, item);
-    const warn = (text: string): void => remarks.warn(`lines of ${file} that ${text}`, item);
-    if (row.submitted === null) {
-      note('have no time');
-    } else if (named.length > 1) {
-      throw new ClassError(
-        `${source} names more than one student: ${named.map(({ id }) => printable(id)).join(' and ')}; correct the row, or add an id that only one of them has`,
-      );
-    } else if (student === undefined) {
-      warn('match nobody, and are not used');
-    } else if (student.work === undefined || isMissing(student.work)) {
-      warn(`have a time, but ${folder} has no submission of their student`);
-    } else if (!('results' in student.work.submission)) {
-      note('are not used, because the submission is not graded yet');
-    } else if (isOfLaterUpload(student.work.submission, isWorksheet)) {
-      note('are not used, because an earlier upload was graded');
-    } else if (times.has(student.work)) {
-      note('give way to a later time of the same student');
-    } else {
-      times.set(student.work, { time: row.submitted, source, dues: row.dues });
-      if (isByName) warn('match by name only');
-      warnOfPlatformId(row, student, matching);
-      if (hasOtherNumber(student, { id: '', ...row }))
-        warn('have another student number than the results');
-    }
-  }
-  return times;
+/** True if a worksheet with these people is that of a grading's assignment. Each has its own participant numbers. */
+export function isWorksheetOf({ submissions }: GradedClass, listed: readonly Person[]): boolean {
+  const people = submissions.flatMap((one) => one.people);
+  const foreign = foreignNumbers(people, listed);
+  const numbers = new Set(listed.flatMap(({ moodle }) => moodle ?? []));
+  return people.some(({ moodle = '' }) => numbers.has(moodle) && !foreign.has(moodle));
 }
 
 /**
- * Warns of a row whose number is somebody's id on a platform, although its column does not say so. The same number
- * can be one student's Canvas id and another's student number, so the row may count for the wrong one.
- */
-function warnOfPlatformId(
-  row: TimeRow,
-  student: StudentEntry,
-  { file, withPlatformId, remarks }: TimeMatching,
-): void {
-  if (row.person.canvas !== undefined || row.person.moodle !== undefined) return;
-  for (const holder of withPlatformId(labelOf(row))) {
-    const countsFor = holder === student ? '' : `, but count for ${printable(student.id)}`;
-    remarks.warn(`lines of ${file} whose number is a Canvas id or a participant number`, [
-      `${row.line} (of ${printable(holder.id)}${countsFor})`,
-    ]);
-  }
-}
-
-/**
- * Returns the rows that are about the graded labs. One list can cover several assignments, and then has a column with
- * their names. A row without an assignment always counts.
+ * Returns the gradings whose participant numbers show their assignment. Two with different due dates have the same
+ * numbers only if one was graded with the worksheet of the other.
  *
- * An assignment is "known" if its name has the id of a lab, as `Raft 2A` does, or if the course file has a column of
- * that name. If none is known, a list with one assignment is taken to be about the graded labs.
- *
- * @throws ClassError if several assignments can be the graded labs, or if times are needed and none of several is
- * known.
+ * @throws ClassError if such a grading has recorded the times of that worksheet.
  */
-function rowsOfLabs(
-  { file, rows, assignments }: TimeList,
-  { labs, submissions }: GradedClass,
-  columns: readonly WantedColumn[],
-  remarks: Remarks,
-): readonly TimeRow[] {
-  const all = [...new Set(rows.flatMap(({ assignment }) => assignment ?? []))];
-  const labsIn = (name: string): readonly string[] =>
-    columns.flatMap((one) => (folded(one.column) === folded(name) ? one.labs : []));
-  const isKnown = (name: string): boolean => namesAnyLab(name) || labsIn(name).length > 0;
-  const isOfGradedLab = (name: string): boolean =>
-    labs.some((lab) => namesLab(name, lab) || labsIn(name).includes(lab));
-  const hasKnown = all.some(isKnown);
-  const [chosen, other] = hasKnown ? all.filter(isOfGradedLab) : all;
-  const about = `lab ${labs.join(' + ')}`;
-  // A report of late work has no row for a lab in which nobody is late. So missing rows need not be a mistake.
-  const isNobodyLate = submissions.every(
-    (one) => one.isLate === false || one.unreadable === NOTHING,
-  );
-  if (other !== undefined && !hasKnown) {
-    const text = `${file} has no row for ${about}, only for ${all.map(inQuotes).join(', ')}`;
-    if (!isNobodyLate)
-      throw new ClassError(
-        `${text}; download it again, or write the lab into the name of its assignment`,
-      );
-    remarks.print(`${text}.`);
-    return [];
-  }
-  if (other !== undefined) {
+function withOwnNumbers(context: ListContext): readonly GradedClass[] {
+  const peopleOf = ({ submissions }: GradedClass) => submissions.flatMap(({ people }) => people);
+  const hasTimes = ({ submissions }: GradedClass): boolean =>
+    submissions.some(({ listed }) => listed.some(({ submitted }) => submitted !== null));
+  const all = context.gradings.filter((one) => peopleOf(one).some(({ moodle }) => moodle));
+  return all.filter((grading) => {
+    const twin = all.find(
+      (one) =>
+        dueOf(one, context) !== dueOf(grading, context) && isWorksheetOf(one, peopleOf(grading)),
+    );
+    if (twin === undefined || !hasTimes(grading) || !hasTimes(twin)) return twin === undefined;
     throw new ClassError(
-      `${file}: the column ${assignments} has several assignments that can be ${about}, such as ${inQuotes(chosen ?? '')} and ${inQuotes(other)}; keep only the rows of one`,
+      `${grading.path} and ${twin.path} have different due dates, but the times of one worksheet; grade one of them again, with the worksheet of its own assignment as --roster`,
+    );
+  });
+}
+
+/** All labs of a grading have one due date. */
+function dueOf({ labs }: GradedClass, { dates }: ListContext): number {
+  return dates.get(labs[0] ?? '')?.time ?? 0;
+}
+
+interface NumberedContext extends ListContext {
+  /** See `withOwnNumbers`. */
+  readonly numbered: readonly GradedClass[];
+}
+
+/** The rows of a list that are about one assignment. */
+interface ListPart {
+  readonly list: TimeList;
+  readonly assignment: string | undefined;
+  readonly rows: readonly TimeRow[];
+}
+
+interface AssignedPart extends ListPart {
+  readonly gradings: readonly GradedClass[];
+}
+
+function splitByAssignment(list: TimeList): readonly ListPart[] {
+  const rowsOf = grouped(list.rows, ({ assignment }) => [assignment]);
+  const names = new Set(list.rows.map(({ assignment }) => assignment));
+  return [...names].map((assignment) => ({ list, assignment, rows: rowsOf(assignment) }));
+}
+
+function describePart({ list, assignment }: ListPart): string {
+  return assignment === undefined ? list.file : `${inQuotes(assignment)} in ${list.file}`;
+}
+
+function assignParts(
+  parts: readonly ListPart[],
+  context: NumberedContext,
+): readonly AssignedPart[] {
+  const named = parts.flatMap((part) => {
+    const gradings = gradingsByName(part, context);
+    return gradings === null ? [] : { ...part, gradings };
+  });
+  const others = parts.filter((part) => named.every(({ rows }) => rows !== part.rows));
+  // An assignment of unknown name counts by its due date, unless the same list names the lab.
+  const isDated = ({ assignment, rows }: ListPart): boolean =>
+    assignment !== undefined && rows.some(({ dues = [] }) => dues.length > 0);
+  const dated = others.filter(isDated).map((part) => {
+    const taken = named.flatMap(({ list, gradings }) => (list === part.list ? gradings : []));
+    const gradings = context.gradings.filter(
+      (one) => !taken.includes(one) && hasDueDate(part, one, context),
+    );
+    return { ...part, gradings };
+  });
+  const isAlone = ({ list, assignment }: ListPart): boolean =>
+    assignment === undefined || parts.filter((one) => one.list === list).length === 1;
+  const unnamed = others.filter(
+    (part) => !isDated(part) && isAlone(part) && part.rows.some(hasTime),
+  );
+  const all = [...named, ...dated, ...assignByTimes(unnamed, context)];
+
+  for (const part of parts) {
+    const labs = all.flatMap(({ rows, gradings }) => (rows === part.rows ? gradings : []));
+    if (labs.length === 0) context.facts.list('Times of other assignments', [describePart(part)]);
+    for (const { path } of labs) context.facts.list(`Times of ${path}`, [describePart(part)]);
+  }
+  for (const grading of context.gradings) refuseTwoAssignments(grading, all);
+  return all;
+}
+
+/** Returns the gradings that a part names, which can be none; `null` if it names no lab at all. */
+function gradingsByName(
+  { list, assignment, rows }: ListPart,
+  { gradings, numbered, columns }: NumberedContext,
+): readonly GradedClass[] | null {
+  if (list.isWorksheet) {
+    const people = rows.map(({ person }) => person);
+    const own = numbered.filter((grading) => isWorksheetOf(grading, people));
+    if (own.length > 0 || numbered.length === gradings.length) return own;
+  }
+  const name =
+    assignment ??
+    basename(list.file)
+      .replace(/\.\w+$/, '')
+      .replaceAll('_', ' ');
+  const inColumn = columns.flatMap((one) => (folded(one.column) === folded(name) ? one.labs : []));
+  if (!namesAnyLab(name) && inColumn.length === 0) return null;
+  return gradings.filter(({ labs }) =>
+    labs.some((lab) => namesLab(name, lab) || inColumn.includes(lab)),
+  );
+}
+
+function hasDueDate({ rows }: ListPart, { labs }: GradedClass, { dates }: ListContext): boolean {
+  const due = dates.get(labs[0] ?? '');
+  const texts = new Set(rows.flatMap(({ dues = [] }) => dues));
+  return (
+    due !== undefined &&
+    [...texts].some((text) => minuteOf(text, due.zone) === Math.floor(due.time / MINUTE_MS))
+  );
+}
+
+function hasTime({ submitted }: TimeRow): boolean {
+  return submitted !== null;
+}
+
+/**
+ * Assigns the lists that say nothing about their lab. They all count if the returned labs have one due date. Otherwise
+ * each due date needs one list, which begins before the next due date, and ends before the next list does.
+ */
+function assignByTimes(parts: readonly ListPart[], context: ListContext): readonly AssignedPart[] {
+  const { gradings, selected } = context;
+  const duesOf = (some: readonly GradedClass[]): readonly number[] =>
+    [...new Set(some.map((one) => dueOf(one, context)))].sort((one, other) => one - other);
+  const dues = duesOf(gradings);
+  const returned = gradings.filter(({ labs }) => labs.some((lab) => selected.includes(lab)));
+  const isForReturned = dues.length === 1 || (parts.length === 1 && duesOf(returned).length === 1);
+  if (parts.length === 0 || isForReturned) {
+    const [due] = duesOf(returned);
+    return parts.map((part) => ({
+      ...part,
+      gradings: gradings.filter((one) => dueOf(one, context) === due),
+    }));
+  }
+  const spans = parts
+    .map((part) => {
+      const times = part.rows.filter(hasTime).map((row) => minuteOf(row.submitted) * MINUTE_MS);
+      times.sort((one, other) => one - other);
+      return { part, first: times[0] ?? 0, last: times.at(-1) ?? 0 };
+    })
+    .sort((one, other) => one.first - other.first);
+  const isClear = spans.every(({ first, last }, at) => {
+    const next = spans[at + 1];
+    return next === undefined || (first < (dues[at + 1] ?? 0) && last < next.last);
+  });
+  if (isClear && spans.length === dues.length) {
+    return spans.map(({ part }, at) => ({
+      ...part,
+      gradings: gradings.filter((one) => dueOf(one, context) === dues[at]),
+    }));
+  }
+  throw new ClassError(
+    `cannot tell which lab the times of ${parts.map(describePart).join(' and ')} are for; put the lab into the name of each file or assignment, as in times-${selected[0]}.csv`,
+  );
+}
+
+function refuseTwoAssignments(grading: GradedClass, all: readonly AssignedPart[]): void {
+  const parts = all.filter((one) => one.assignment !== undefined && one.gradings.includes(grading));
+  for (const { list, assignment = '' } of parts) {
+    const other = parts.find((one) => one.list === list && one.assignment !== assignment);
+    if (other === undefined) continue;
+    throw new ClassError(
+      `${list.file} has several assignments that can be lab ${grading.labs.join(' + ')}, such as ${inQuotes(assignment)} and ${inQuotes(other.assignment ?? '')}; keep only the rows of one`,
     );
   }
+}
 
-  // At most one assignment is left. The choice is certain if that one is known, or if none is left and none is needed.
-  const others = all.filter((name) => name !== chosen).map(inQuotes);
-  const isCertain = chosen === undefined ? isNobodyLate : isKnown(chosen);
-  if (isCertain) remarks.note(`Assignments in ${file} that are not ${about}`, others);
-  else if (chosen !== undefined)
-    remarks.warn(`the rows of ${inQuotes(chosen)} in ${file} count for ${about}.`);
-  else remarks.warn(`${file} has no row for ${about}, only for`, others);
-  const hasAssignmentColumn = Boolean(assignments);
-  const unnamed = rows.filter(({ assignment }) => hasAssignmentColumn && !assignment);
-  remarks.warn(
-    `lines of ${file} that name no assignment, and count for ${about}`,
-    unnamed.map(({ line }) => `${line}`),
+/** Returns a function that gives a student's rows in these parts. */
+function matchParts(
+  parts: readonly ListPart[],
+  { students, grading }: { readonly students: readonly Student[]; readonly grading: GradedClass },
+  facts: Facts,
+): (student: Student) => readonly ListedUpload[] {
+  if (parts.length === 0) return () => [];
+  const find = nameFinder(students, [grading]);
+  const matched = parts.flatMap(({ list, rows }) =>
+    rows.map((row) => {
+      const { person, line } = row;
+      // In a list without headings, the text that names the person can be any id.
+      const id = person.login ?? person.name ?? Object.values(person)[0] ?? '';
+      const source = `${list.file}, line ${line}`;
+      const { students: named, isAmbiguous } = find({ id, person });
+      if (hasTime(row) && isAmbiguous) {
+        throw new ClassError(
+          `${source} names more than one student: ${named.map((one) => printable(one.id)).join(' and ')}; correct the row, or add an id that only one of them has`,
+        );
+      }
+      if (hasTime(row) && named.length === 0)
+        facts.list(`Lines of ${list.file} that name nobody in the results`, [
+          `${line} (${inQuotes(id)})`,
+        ]);
+      return { upload: { ...row, list, source }, owners: isAmbiguous ? [] : named };
+    }),
   );
-  return rows.filter(({ assignment }) => assignment === undefined || assignment === chosen);
-}
-
-/** A student, with all the names and ids by which a row can mean them. */
-interface StudentEntry extends NamedPerson {
-  /** `undefined` if the student appears only in other gradings. */
-  readonly work: StudentWork | undefined;
-}
-
-function entriesOf(grading: GradedClass, students: readonly Student[]): readonly StudentEntry[] {
-  const names = new Set(grading.submissions.map(({ id }) => id));
-  return students.map(({ id, person, works }) => {
-    const work = works.find((one) => one.grading === grading);
-    const submission = work?.submission;
-    // The id can be the name of a submission in an earlier grading, such as `team-1`. If somebody else's submission has
-    // that name in this grading, a row with the name means them.
-    const isIdTaken = names.has(id) && submission?.id !== id;
-    const isAlone = submission !== undefined && submission.people.length < 2;
-    return {
-      id: isIdTaken ? `${id} (earlier)` : id,
-      person: { ...person, ...work?.person },
-      aliases: isAlone ? [submission.id] : [],
-      work,
-    };
-  });
-}
-
-/**
- * Returns a function that finds the students whom a row names. A match by an id counts first, then the name of a
- * group's submission, and last a person's name. A student can have several rows, such as one for each attempt.
- *
- * @param groups - The work that stands for each group, by the name of its submission.
- */
-function matchTimes(
-  rows: readonly TimeRow[],
-  entries: readonly StudentEntry[],
-  groups: ReadonlyMap<string, StudentWork>,
-): (row: TimeRow) => RowMatch<StudentEntry> | undefined {
-  const keyOf = ({ person }: Pick<TimeRow, 'person'>): string => JSON.stringify(person);
-  /** Returns the match of each of these rows, by its key. */
-  const match = (some: readonly NamedPerson[]) =>
-    new Map(matchRows(some, entries).map((found, at) => [keyOf(some[at] as NamedPerson), found]));
-  // Rows that name a person in the same way are matched only once.
-  const distinct = [...new Map(rows.map((row) => [keyOf(row), row])).values()].map((row) => ({
-    id: labelOf(row),
-    person: row.person,
-  }));
-  const first = match(distinct);
-  // Once `matchRows` has found a student by one kind of id, it gives them no row with a weaker kind. But one row can
-  // have their login, and another the name of their submission. So the rows without a student get a second pass.
-  const second = match(distinct.filter((row) => first.get(keyOf(row))?.students.length === 0));
-  return (row) => {
-    const found = first.get(keyOf(row));
-    const byId = [found, second.get(keyOf(row))].find(isMatchById);
-    if (byId !== undefined) return byId;
-    const id = labelOf(row);
-    const work = groups.get(id);
-    return work === undefined ? found : { students: [{ id, person: {}, work }], isByName: false };
+  const submissionOf = ({ works }: Student) =>
+    works.find((work) => work.grading === grading)?.submission;
+  const ofStudent = grouped(matched, ({ owners }) => (owners.length === 1 ? owners : []));
+  const ofGroup = grouped(matched, ({ owners }) =>
+    owners.flatMap((one) => submissionOf(one) ?? []),
+  );
+  return (student) => {
+    const submission = submissionOf(student);
+    const own = ofStudent(student).map(({ upload }) => upload);
+    if (own.some(hasTime) || submission === undefined) return own;
+    // A row for the whole group comes before those of single partners. A partner's extension is not shared.
+    const shared = ofGroup(submission).filter(({ upload }) => hasTime(upload));
+    const forGroup = shared.filter(({ owners }) => owners.length > 1).map(({ upload }) => upload);
+    const ofPartners = shared.map(({ upload }) => ({ ...upload, dues: [] }));
+    return [...own, ...(forGroup.length > 0 ? forGroup : ofPartners)];
   };
-}
-
-function isMatchById(match: RowMatch<StudentEntry> | undefined): boolean {
-  return match !== undefined && match.students.length > 0 && !match.isByName;
-}
-
-/**
- * True if the listed time belongs to a later upload than the graded one, and so must not count.
- *
- * The grader takes an earlier upload if the last one has no Raft. A worksheet has only the time of the last upload.
- * Another list may have the time of the earlier one, so it counts, unless the export already says when that upload
- * came.
- */
-function isOfLaterUpload(submission: StoredSubmission, isWorksheet: boolean): boolean {
-  const { hasSkippedUpload = false, submitted, isLate } = submission;
-  const isDatedByExport = submitted !== null || isLate === false;
-  return hasSkippedUpload && (isWorksheet || isDatedByExport);
-}
-
-/** The text that names the person in a row. In a list without headings, it can be any id. */
-function labelOf({ person }: TimeRow): string {
-  return person.login ?? person.name ?? Object.values(person)[0] ?? '';
 }

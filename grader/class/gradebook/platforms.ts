@@ -168,9 +168,7 @@ export function platformOf({ layout }: ClassList, named: string | undefined): Pl
     head !== null &&
     findWorksheet({ file, rows: [head, ...body] }) !== null
   ) {
-    throw new ClassError(
-      `${file} is a grading worksheet; use --to moodle-worksheet --worksheet <csv>`,
-    );
+    throw new ClassError(`${file} is a grading worksheet; name it with --worksheet <csv>`);
   }
   if (platform === undefined) {
     const advice =

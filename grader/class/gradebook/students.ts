@@ -12,24 +12,8 @@ import { NOTHING } from '../intake/open-submission.ts';
 import { identifiedBy, idKey, isSamePerson, keysOf, namesakesOf } from '../intake/people.ts';
 import { printable } from '../intake/unreadable.ts';
 import { grouped, hasOtherNumber, matchRows, type NamedPerson } from '../lists/match-rows.ts';
-import type { TimeList } from '../lists/time-list.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
-import { withKnownPeople } from './compat.ts';
-import type { Remarks } from './remarks.ts';
-
-/** The content of a results folder, and the list of times that belongs to it. */
-export interface GradedClass {
-  readonly path: string;
-  /** The version of the kit in its manifest. */
-  readonly kit?: string;
-  /** The labs that count. */
-  readonly labs: readonly string[];
-  readonly submissions: readonly StoredSubmission[];
-  readonly ungraded: readonly UngradedSubmission[];
-  /** False for a shard, and for a grading that has not reached its end. */
-  readonly isWhole: boolean;
-  readonly times: TimeList | null;
-}
+import type { GradedClass } from './grading.ts';
 
 /** A student's submission in one grading. */
 export interface StudentWork {
@@ -57,13 +41,12 @@ interface GrowingStudent extends Student {
  *
  * @throws ClassError if a submission can belong to two students, or a student has two in one grading.
  */
-export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): readonly Student[] {
+export function studentsOf(gradings: readonly GradedClass[]): readonly Student[] {
   const students = new Map<string, GrowingStudent>();
-  const byName: string[] = [];
   // Ungraded submissions come last, because less may be known about their people.
   const parts = [
     ...gradings.map((grading) => worksOf(grading, grading.submissions)),
-    ...gradings.map((grading) => worksOf(grading, withKnownPeople(grading.ungraded, gradings))),
+    ...gradings.map((grading) => worksOf(grading, grading.ungraded)),
   ];
   for (const works of parts) {
     const matches = matchRows(works, [...students.values()]);
@@ -81,12 +64,8 @@ export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): 
       students.set(student.id, student);
       student.person = { ...work.person, ...student.person };
       student.works.push(work);
-      if (known !== undefined && isByName) {
-        byName.push(`${printable(work.submission.id)} = ${printable(known.id)}`);
-      }
     }
   }
-  remarks.warn('these are the same student by name only', byName);
   return [...students.values()];
 }
 
@@ -102,7 +81,7 @@ function unusedId(work: NamedWork, students: ReadonlyMap<string, Student>): stri
  * True if the ids of two records show that they are different people. The name of a submission proves nothing: `team-1`
  * can be Ada's in one lab, and Bob's in the next.
  */
-function areTwoPeople(one: NamedPerson, other: NamedPerson): boolean {
+export function areTwoPeople(one: NamedPerson, other: NamedPerson): boolean {
   const differs = (field: PersonField): boolean => {
     const [first, second] = [one.person[field], other.person[field]];
     return first !== undefined && second !== undefined && idKey(first) !== idKey(second);
@@ -133,6 +112,11 @@ export function isMissing({ submission }: StudentWork): boolean {
   return 'results' in submission && submission.unreadable === NOTHING;
 }
 
+/** Returns the stored results of a work; `null` if it waits for its grade, or if nothing was handed in. */
+export function uploadOf(work: StudentWork | null): StoredSubmission | null {
+  return work !== null && 'results' in work.submission && !isMissing(work) ? work.submission : null;
+}
+
 /** Returns a work, and a copy of it for each other attempt that was graded. */
 export function attemptsOf(work: StudentWork): readonly StudentWork[] {
   if (!('results' in work.submission)) return [work];
@@ -141,14 +125,9 @@ export function attemptsOf(work: StudentWork): readonly StudentWork[] {
 }
 
 /** The path of a file in the folder of a graded submission. */
-export function fileOf(work: StudentWork, name: string): string {
-  return `${folderOf(work)}${name}`;
-}
-
-/** The path of the folder of a graded submission. It ends with a slash. */
-export function folderOf({ grading, submission }: StudentWork): string {
+export function fileOf({ grading, submission }: StudentWork, name: string): string {
   const folder = ('folder' in submission && submission.folder) || submission.id;
-  return `${grading.path.replace(/[\\/]$/, '')}/submissions/${folder}/`;
+  return `${grading.path.replace(/[\\/]$/, '')}/submissions/${folder}/${name}`;
 }
 
 type NamedWork = StudentWork & NamedPerson;
@@ -172,7 +151,7 @@ function worksOf(
   });
 }
 
-export function nameOf({ person, submission }: StudentWork): string {
+function nameOf({ person, submission }: StudentWork): string {
   return person.name ?? person.email ?? person.login ?? person.student ?? submission.id;
 }
 

@@ -9,38 +9,36 @@ import { ClassError } from '../class-error.ts';
 import { contains } from '../intake/people.ts';
 import { folded } from '../lists/headings.ts';
 import { inQuotes } from '../lists/table.ts';
+import type { BookColumn } from './cell.ts';
 import type { GradeColumn, StatedPoints } from './platforms.ts';
-import type { Remarks } from './remarks.ts';
 
 /** A column as `--into` or the course file names it. */
 export interface WantedColumn {
-  /** The heading, the assignment's name, or the platform's id. */
+  /** The heading, the assignment's name, the platform's id, or a place in the export, such as `#7`. */
   readonly column: string;
   /** The points for a full score; `null` for those that the export states. */
   readonly points: number | null;
-  /** Empty for all graded labs. */
   readonly labs: readonly string[];
 }
 
 export interface TargetChoice {
   /** Empty to find the columns by the labs in their names. */
   readonly wanted: readonly WantedColumn[];
+  /** The labs that the command returns, with their extra credit. */
+  readonly selected: readonly string[];
   /** The points of all columns for a full score, from `--out-of`. */
   readonly outOf: number | null;
 }
 
-/** A column and its labs. */
-export interface GradeTarget {
-  readonly column: GradeColumn;
+/** A column of an export, with its labs. */
+export interface GradeTarget extends BookColumn, Pick<GradeColumn, 'at' | 'heading'> {
   readonly points: number;
-  readonly labs: readonly string[];
 }
 
-/** The columns of an export, and the labs that have results. */
+/** The columns of an export. */
 export interface TargetSource {
   readonly file: string;
   readonly columns: readonly GradeColumn[];
-  readonly graded: readonly string[];
 }
 
 /**
@@ -50,57 +48,44 @@ export interface TargetSource {
  */
 export function targetsOf(
   source: TargetSource,
-  { wanted, outOf }: TargetChoice,
+  { wanted, selected, outOf }: TargetChoice,
 ): readonly GradeTarget[] {
-  const { file, columns, graded } = source;
+  const { file, columns } = source;
   if (columns.length === 0) {
     throw new ClassError(
       `${file} has no column for points; create the assignment, let it show points, and export the gradebook again`,
     );
   }
-  const named = wanted.length === 0 ? columnsByLab(source) : dueColumns(wanted, graded);
+  const named =
+    wanted.length === 0 ? columnsByLab(source, selected) : wholeColumns(wanted, selected);
   const targets = named.map(({ column: text, points, labs }) => {
     const column = findColumn(text, source);
-    return { column, labs, points: scaleOf(column, outOf ?? points, file) };
+    return { ...column, labs, points: scaleOf(column, outOf ?? points, file) };
   });
-  const twice = targets.find(
-    (one, at) => targets.findIndex(({ column }) => column === one.column) < at,
-  );
+  const twice = targets.find((one) => targets.find(({ at }) => at === one.at) !== one);
   if (twice === undefined) return targets;
   throw new ClassError(
-    `the column ${inQuotes(twice.column.title)} is named twice; to add up labs, write --into 2A+2B=<column>`,
+    `the column ${inQuotes(twice.title)} is named twice; to add up labs, write --into 2A+2B=<column>`,
   );
 }
 
 /**
- * Returns the columns whose labs were graded.
+ * Returns the columns whose labs are all selected.
  *
- * @throws ClassError if there is none, or if only a part of a column's labs was graded.
+ * @throws ClassError if there is none.
  */
-export function dueColumns(
+export function wholeColumns(
   wanted: readonly WantedColumn[],
-  graded: readonly string[],
+  selected: readonly string[],
 ): readonly WantedColumn[] {
-  const all = wanted.map((one) => (one.labs.length === 0 ? { ...one, labs: graded } : one));
-  const due = all.filter(({ labs }) => labs.some((lab) => graded.includes(lab)));
-  // If no column has a graded lab, all are checked, so that the error names one of them.
-  for (const { column, labs } of due.length === 0 ? all : due) {
-    const missing = labs.find((lab) => !graded.includes(lab));
-    if (missing === undefined) continue;
-    throw new ClassError(
-      `the column ${inQuotes(column)} needs lab ${missing}, but the results have only ${graded.join(', ')}; add the results of that lab, or choose a column with --into`,
-    );
-  }
-  return due;
-}
-
-export function warnOfLabsWithoutColumn(
-  graded: readonly string[],
-  columns: readonly Pick<WantedColumn, 'labs'>[],
-  remarks: Remarks,
-): void {
-  const left = graded.filter((lab) => !columns.some(({ labs }) => labs.includes(lab)));
-  remarks.warn('these labs go into no column', left);
+  const whole = wanted.filter(({ labs }) => labs.every((lab) => selected.includes(lab)));
+  if (whole.length > 0) return whole;
+  const needs = wanted.map(
+    ({ column, labs }) => `${inQuotes(column)} needs lab ${labs.join(' + ')}`,
+  );
+  throw new ClassError(
+    `lab ${selected.join(' + ')} fills no whole column: ${needs.join(', ')}; add the other labs to --lab or to the results, or choose a column with --into`,
+  );
 }
 
 /** True if the name of an assignment has the id of a lab, as in `Raft lab2A`. */
@@ -122,7 +107,10 @@ const LAB_RANGE = /\d[A-Z]\s*[-–]\s*\d?[A-Z]\b/i;
 const LAB_IDS = /\b\d[A-Z]\b/gi;
 
 /** Finds the one column that has the id of each lab in its name. */
-function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedColumn[] {
+function columnsByLab(
+  { file, columns }: TargetSource,
+  graded: readonly string[],
+): readonly WantedColumn[] {
   const labsIn = ({ title }: GradeColumn): readonly string[] =>
     graded.filter((lab) => namesLab(title, lab));
   const fitting = columns.filter((column) => labsIn(column).length > 0);
@@ -133,7 +121,7 @@ function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedC
   const coversMore = (one: GradeColumn): boolean =>
     LAB_RANGE.test(one.title) || (one.title.match(LAB_IDS) ?? []).length > labsIn(one).length;
   if (unclear === undefined && !fitting.some(coversMore)) {
-    return fitting.map((one) => ({ column: one.heading, points: null, labs: labsIn(one) }));
+    return fitting.map((one) => ({ column: `#${one.at + 1}`, points: null, labs: labsIn(one) }));
   }
   const lab = unclear ?? graded[0];
   throw new ClassError(
@@ -142,7 +130,9 @@ function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedC
 }
 
 function findColumn(text: string, { file, columns }: TargetSource): GradeColumn {
-  const exact = columns.filter(({ heading, id }) => text === heading || text === id);
+  const exact = columns.filter(
+    ({ heading, id, at }) => text === heading || text === id || text === `#${at + 1}`,
+  );
   const alike = columns.filter(({ heading, title }) => {
     // `Assignment: Raft (Real)` becomes `Assignment: Raft`.
     const withoutParentheses = heading.replace(/ \([^()]*\)$/, '');
@@ -155,9 +145,10 @@ function findColumn(text: string, { file, columns }: TargetSource): GradeColumn 
     );
   }
   if (other === undefined) return column;
-  const headings = alike.map(({ heading }) => inQuotes(heading)).join(', ');
+  // Moodle's headings have no id, so only the place of a column tells two of one name apart.
+  const choices = (exact.length > 0 ? exact : alike).map(({ id, at }) => `"${id ?? `#${at + 1}`}"`);
   throw new ClassError(
-    `${file} has several columns ${inQuotes(text)}; use one of the whole headings: ${headings}`,
+    `${file} has several columns ${inQuotes(text)}; rename one on the platform, or name one as ${choices.join(' or ')}, from left to right`,
   );
 }
 
@@ -195,5 +186,5 @@ export function scaleOf(
 }
 
 function titlesOf(columns: readonly GradeColumn[]): string {
-  return columns.map(({ title }) => inQuotes(title)).join(', ');
+  return [...new Set(columns.map(({ title }) => inQuotes(title)))].join(', ');
 }

@@ -1,4 +1,4 @@
-/** Reads a list of corrections. Each row has a student, a lab, the points to add, and a reason. */
+/** Reads a list of corrections. Each row has a student, a lab, the points to add or to set, and a reason. */
 import { ClassError } from '../class-error.ts';
 import { classListOf } from './class-list.ts';
 import { columnsOf } from './columns.ts';
@@ -11,6 +11,8 @@ import { type CsvTable, inQuotes } from './table.ts';
 export interface Correction extends NamedPerson {
   readonly lab: string;
   readonly points: number;
+  /** True for `=80`, which sets the points of the lab. */
+  readonly isTotal: boolean;
   readonly reason: string;
   /** The file and the line. */
   readonly source: string;
@@ -21,6 +23,9 @@ const HEADINGS = {
   points: ['points', 'correction', 'adjustment', 'punkte'],
   reason: ['reason', 'comment', 'grund', 'begrundung'],
 } as const;
+
+/** The start of `=80`. A spreadsheet needs `'` before it, and can keep that. */
+const EQUALS = /^'?[=＝]\s*/;
 
 /** The id of a lab, separators, and a digit, as in `2A; 5`. */
 const LAB_AND_NUMBER = /\d[A-Z]\W+\d/i;
@@ -50,7 +55,9 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
   const isMixed = [...fields].every(
     ([field, { heading }]) => field === 'submitted' || meaningOf(heading)?.kind === 'id',
   );
-  const mark = decimalMarkOf(layout.body.map(({ cells }) => cells[pointsAt] ?? ''));
+  const mark = decimalMarkOf(
+    layout.body.map(({ cells }) => cells[pointsAt]?.replace(EQUALS, '') ?? ''),
+  );
   const people = new Map(students.map(({ row, person }) => [row.line, person]));
   return layout.body.map(({ line, cells }) => {
     const source = `${table.file}, line ${line}`;
@@ -62,8 +69,11 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
     const lab =
       labs.find((id) => folded(id) === folded(name).replace(/^lab/, '')) ??
       refuse(`${inQuotes(name)} is not one of the labs ${labs.join(', ')}`);
-    const [value, other] = numbersIn(number, mark);
-    const points = value ?? refuse(`${inQuotes(number)} is not a number; write it like 5 or -2.5`);
+    const [value, other] = numbersIn(number.replace(EQUALS, ''), mark);
+    const points =
+      value ?? refuse(`${inQuotes(number)} is not a number; write it like 5, -2.5 or =80`);
+    const isTotal = EQUALS.test(number);
+    if (isTotal && points < 0) refuse(`${inQuotes(number)} sets points below 0; leave out the =`);
     if (other !== undefined)
       refuse(`${inQuotes(number)} can mean ${points} or ${other}; write at most two decimals`);
     if (reason === '') refuse('the reason is missing; add one that the student may read');
@@ -72,7 +82,7 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
     const [first = '', second] = Object.values(person);
     const isKindUnknown = isMixed && !second;
     const student = { id: person.login ?? first, person: isKindUnknown ? {} : person };
-    return { ...student, lab, points, reason: reason.replace(/\s+/g, ' '), source };
+    return { ...student, lab, points, isTotal, reason: reason.replace(/\s+/g, ' '), source };
   });
 }
 

@@ -5,7 +5,7 @@
  * `Bob Jones` for Bob Marsh, who has that login. The functions here demand a whole id or a whole name.
  */
 import type { Person } from '../formats/person.ts';
-import { idKey, isWeakMatch, keysOf, otherWordsIn, wordsOf } from '../intake/people.ts';
+import { idKey, keysOf, otherWordsIn, wordsOf } from '../intake/people.ts';
 import { grouped, type NamedPerson } from './match-rows.ts';
 
 /** Returns a function that finds the students whom a field of a row names in full, or whose submission it names. */
@@ -43,19 +43,6 @@ function isAddressOfId(text: string, { email, login, student }: Person): boolean
 export function namesInFull(row: NamedPerson, person: Person): boolean {
   const own = fullKeysOf({ id: '', person });
   return fullKeysOf(row).some((key) => own.includes(key));
-}
-
-/**
- * True if a text seems to be the name of somebody else, who shares only one word with the student. For Bob Marsh, `Bob
- * Jones` and `bob.jones@example.edu` are other names. `Bob M.` is not, because the initial fits. Nor is `lab-2a-bob`,
- * which is no name at all.
- */
-export function isOtherName(text: string, { id, person }: NamedPerson): boolean {
-  const name = text.replace(/@.*/, '');
-  const isName = text !== id && /[ ,.]/.test(name);
-  const initials = wordsOf(person.name ?? '').map(([initial]) => initial);
-  const hasOtherWord = otherWordsIn(name, [person]).some((word) => !initials.includes(word));
-  return isName && isWeakMatch(name, person) && hasOtherWord;
 }
 
 /** All spellings of the ids and names of a row or a student. */

@@ -22,6 +22,8 @@ export interface Worksheet {
   readonly maximum: number;
   /** The column with the time of the submission; `null` if it was removed. */
   readonly submitted: number | null;
+  /** The column of feedback comments; `null` if the assignment has none. */
+  readonly comments: number | null;
 }
 
 /** @throws ClassError if the table is not a worksheet. */
@@ -29,6 +31,12 @@ export function readWorksheet(table: CsvTable): Worksheet {
   refuseUncalculated(table.file, table.rows);
   const found = examine(table);
   if (typeof found !== 'string') return found;
+  const hasScale = table.rows.slice(0, 5).some(({ cells }) => cells.some((one) => SCALE.test(one)));
+  if (hasScale) {
+    throw new ClassError(
+      `${table.file} is for an assignment that is graded on a scale, which takes no points; set its type of grade to "Point" in Moodle, and download the worksheet again`,
+    );
+  }
   throw new ClassError(`${found}; download the grading worksheet from the assignment in Moodle`);
 }
 
@@ -41,6 +49,19 @@ export function findWorksheet(table: CsvTable): Worksheet | null {
 /** The headings in the most common languages. With them, the two columns are found even if they were moved. */
 const GRADE = /^(grade|bewertung|note|calificación|nota|valutazione|cijfer)$/i;
 const MAXIMUM = /m[aá]xim|bestwertung|massima/i;
+
+const SCALE = /^(scale|skala|escala|barème|échelle|scala|schaal|шкала)$/i;
+
+/** Moodle's "No" in many languages. */
+const NO =
+  /^(no|nein|non|não|nee|nej|nei|nie|ne|nem|nu|ei|hayır|tidak|όχι|нет|ні|否|いいえ|아니오|아니요)$/i;
+
+/** True if a row says that its grade cannot be changed. That cell follows the maximum grade, or the workflow's state. */
+export function isLocked({ cells }: TableRow, { head, maximum, comments }: Worksheet): boolean {
+  const headed = head.cells.findIndex((heading) => /^grade can be changed$/i.test(heading));
+  const places = headed === -1 ? [maximum + 1, maximum + 2] : [headed];
+  return places.some((at) => at !== comments && NO.test(cells[at] ?? ''));
+}
 
 /** A cell that can be a grade: a number with any separators, a dash, or nothing. */
 const GRADE_CELL = /^[\d.,'’\s-]*$/;
@@ -79,7 +100,7 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   const byHeading = head.cells.findIndex((heading) => GRADE.test(heading));
   const grade = byHeading === -1 ? maximum - 1 : byHeading;
   if (maximum === -1 || !mostMatch(columns[grade] ?? [], GRADE_CELL)) {
-    return `${file}, line ${head.line}: no column has the maximum grade, directly right of the grades`;
+    return `${file}, line ${head.line}: no column has the maximum grade, directly right of the grades. The assignment must be graded in points, and not on a scale`;
   }
 
   // All rows must have the same maximum grade.
@@ -92,8 +113,20 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   }
 
   // The time of the submission is the first column of times after it. Moodle writes `-` for no submission.
-  const submitted = columns.findIndex(
-    (cells, at) => at > maximum && mostMatch(cells, /^-$|\d[:.]\d\d/),
-  );
-  return { head, rows, identifier, grade, maximum, submitted: submitted === -1 ? null : submitted };
+  const hasTimes = (at: number): boolean =>
+    at > maximum && mostMatch(columns[at] ?? [], /^-$|\d{4}.*\d[:.]\d\d|\d:\d\d/);
+  const submitted = columns.findIndex((_, at) => hasTimes(at));
+  // In any language, the comments are the last column, and follow the time of the grade.
+  const last = head.cells.length - 1;
+  const headed = head.cells.findLastIndex((heading) => /feedback/i.test(heading));
+  const byPlace = hasTimes(last - 1) && !hasTimes(last) ? last : null;
+  return {
+    head,
+    rows,
+    identifier,
+    grade,
+    maximum,
+    submitted: submitted === -1 ? null : submitted,
+    comments: headed === -1 ? byPlace : headed,
+  };
 }

@@ -58,10 +58,10 @@ it('a rescore gives the new points to each attempt', async () => {
   expect((await gradebook(term, term.at('rescored'))).outcome).toEqual([200, 0]);
 });
 
-it('a record of version 1 keeps its grade, with a warning', async () => {
+it('a late record of version 1, which lacks the other attempts, is a doubt', async () => {
   const term = new Term();
   const old = { version: 1, id: 'ada', hash: 'ab12-ab12', submitted: '2026-12-07 09:00:00' };
   const { text, outcome } = await gradebook(term, term.results('results', ['2A'], [old], 2));
-  expect(outcome).toEqual([0, 7]);
-  expect(text).toMatch(/Warning: an older kit chose the best attempt.*: ada\./);
+  expect(outcome[0]).toBeNaN();
+  expect(text).toMatch(/only one of the attempts.*\n {2}ada, lab 2A\n.*--attempt best/);
 });

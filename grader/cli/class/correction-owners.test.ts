@@ -14,25 +14,30 @@ const results = term.results(
   1,
 );
 
+const fill = (people: Parameters<Term['export']>[0]) => [
+  '--export',
+  term.export(people),
+  '--into',
+  'Raft',
+];
+
 function correct(...names: readonly string[]) {
-  const rows = names.map((name) => `${name},2A,-10,style`);
+  const rows = names.map((name) => `${name},2A,-10,style of ${name}`);
   const list = term.write('list.csv', ['student,lab,points,reason', ...rows].join('\n'));
-  return term.gradebook(results, '--corrections', list, '--to', 'canvas');
+  return term.gradebook(results, '--corrections', list, ...fill(PEOPLE));
 }
 
-const FULL = { ada: 100, bob: 100, cyd: 100, dan: 100, eve: 100 };
-const PARTNERS = 'the others stay unchanged';
+const FULL = { ada: 20, bob: 20, cyd: 20, dan: 20, eve: 20 };
 
 it.each([
-  ['the submission of a group counts for each member', ['red'], { ada: 90, bob: 90 }, false],
-  ['a member counts alone, with a warning', ['bob'], { bob: 90 }, true],
-  ['each member needs no warning', ['Ada Quill', 'bob'], { ada: 90, bob: 90 }, false],
-  ['a group and a member add up', ['red', 'bob'], { ada: 90, bob: 80 }, true],
-  ['a submission named after a member is that member', ['cyd'], { cyd: 90 }, true],
-])('a row for %s', async (_, names, changed, isWarned) => {
-  const { grades, text } = await correct(...names);
+  ['the submission of a group counts for each member', ['red'], { ada: 18, bob: 18 }],
+  ['a member counts alone', ['bob'], { bob: 18 }],
+  ['each member counts once', ['Ada Quill', 'bob'], { ada: 18, bob: 18 }],
+  ['a group and a member add up', ['red', 'bob'], { ada: 18, bob: 16 }],
+  ['a submission named after a member is that member', ['cyd'], { cyd: 18 }],
+])('a row for %s', async (_, names, changed) => {
+  const { grades } = await correct(...names);
   expect(grades).toEqual({ ...FULL, ...changed });
-  expect(text.includes(PARTNERS), text).toBe(isWarned);
 });
 
 it("a row is refused if it has one student's login, and the name of another's submission", async () => {
@@ -44,9 +49,9 @@ it("a row is refused if it has one student's login, and the name of another's su
 
 it.each([
   ['Bob Marsh', 0],
-  ['Bob M.', 0],
+  ['Bob M.', 2],
   ['bob@example.edu', 0],
-  ['lab-2a-bob', 0],
+  ['lab-2a-bob', 2],
   ['Bob Jones', 2],
   ['Bob J.', 2],
   ['Jones,Bob', 2],
@@ -70,7 +75,12 @@ describe('a row with an address, or with a name and an id', () => {
   const folder = term.results('alone', ['2A'], uploads, 1);
   const correctOne = (name: string) => {
     const list = term.write('list.csv', `student,lab,points,reason\n"${name}",2A,-10,style`);
-    return term.gradebook(folder, '--corrections', list, '--to', 'canvas');
+    return term.gradebook(
+      folder,
+      '--corrections',
+      list,
+      ...fill(people.map((one) => ({ student: '', ...one, name: `"${one.name}"` }))),
+    );
   };
 
   it.each([
@@ -80,7 +90,7 @@ describe('a row with an address, or with a name and an id', () => {
     ['Chen Wei wchen2', 'wchen2'],
   ])('counts for %s', async (name, login) => {
     const { grades } = await correctOne(name);
-    expect(grades).toEqual({ ada: 100, bob: 100, wchen1: 100, wchen2: 100, [login]: 90 });
+    expect(grades).toEqual({ ada: 20, bob: 20, wchen1: 20, wchen2: 20, [login]: 18 });
   });
 
   it.each(['ada.jones@example.edu', 'bob@example.org', 'Ada Quill (bob)', 'Ada Quill Jones'])(

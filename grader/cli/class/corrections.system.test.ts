@@ -105,7 +105,7 @@ Points Possible,,,,,20
     ),
   });
   expect(files['marshbob_12_903_raft-1.ts']).toMatch(/2E\): 10 of 20 points\n$/);
-  expect(text).toMatch(/no graded upload on Canvas.*cyd/i);
+  expect(text).toMatch(/without a graded upload on Canvas.*cyd/i);
 });
 
 it("a regrade gives older results the upload's name, which Canvas's feedback needs", async () => {
@@ -142,8 +142,13 @@ describe('a list of corrections', () => {
     '\uFEFFStudent;Lab;Points;Reason\r\nada;2A;-2,25;style, tests\r\n;;;\r\n',
     'Corrections 2026\n\nReason\tLab\tPoints\tStudent ID\nstyle\tlab 2a\t−2,25\t4100',
     `${HEAD}4100,2A,-200,a\n4100,2A,+197,b\nAda Quill,2A,0.75,c\nada,2C,5,later`,
+    `${HEAD}ada,2A,-30,a\nada,2A,=95,b\nada,2A,2.75,c`,
+    "Student;Lab;Points;Reason\nada;2A;'= 97,75;oral exam",
   ])('gives the same grade as %j', async (list) => {
-    expect((await book(list, '--to', 'canvas')).grades).toMatchObject({ ada: 97.75, bob: 100 });
+    expect((await book(list)).table.slice(0, 2)).toMatchObject([
+      { '2A': '97.75' },
+      { '2A': '100' },
+    ]);
   });
 
   it.each([
@@ -155,6 +160,7 @@ describe('a list of corrections', () => {
     ['ada,2Z,1,x', '"2Z" is not one of the labs'],
     ['ada,2A,5%,x', '"5%" is not a number'],
     ['ada,2A,1.000,x', '"1.000" can mean 1000 or 1'],
+    ['ada,2A,=-5,x', '"=-5" sets points below 0'],
     ['ada,2A,1,', 'the reason is missing'],
   ])('refuses %s', async (row, error) => {
     expect(await book(`${HEAD}bob,2A,1,x\n${row}`)).toMatchObject({
@@ -165,36 +171,65 @@ describe('a list of corrections', () => {
   });
 
   it('can exceed the lab, and grade a student without a submission', async () => {
-    const { file, text } = await book(
-      `${HEAD}ada,2A,5,=1+1\u001b[2J\nada,2B,40,oral`,
-      '--to',
-      'moodle',
-    );
-    expect(file).toMatch(/\nada,105,"'\+5 points: [^,]*=1\+1[^,]*,40,/);
-    expect(text).toContain("more than the lab's points: ada (lab 2A)");
-    expect(file + text).not.toContain('\u001b[2J');
+    const list = `${HEAD}ada,2A,5,=1+1\u001b[2J\nada,2B,40,oral`;
+    const { table, text } = await book(list);
+    expect(table[0]).toMatchObject({ '2A': '105', '2B': '40', counts: '145' });
+    expect(text + (await book(list, '--student', 'ada')).file).not.toContain('\u001b[2J');
   });
 
-  it('follows the late penalty, and stops at the maximum of a worksheet', async () => {
-    const late = { id: 'ada', people: [{ moodle: '7' }], submitted: '2026-12-01 09:00:00' };
-    const course = term.write(
-      'late.yaml',
-      'version: 2\nlabs: { 2A: { due: 2026-11-30 23:59 UTC } }\nlate: { percentPerDay: 10 }\ncorrections: replaced.csv',
-    );
-    const args = [
-      term.results('late', ['2A'], [late]),
-      '--course',
-      course,
-      '--corrections',
-      term.write('list.csv', `${HEAD}ada,2A,15,x`),
-    ];
-    expect((await term.gradebook(...args, '--to', 'moodle')).file).toMatch(
-      /−10 points: the penalty.*\n\+15 points.*\nYour grade: 105 of 100/,
-    );
-    const { file, text } = await term.gradebook(...args, '--to', 'moodle-worksheet');
-    expect(file).toMatch(/ada,100,.*\+15 points: a correction/);
-    expect(text).toMatch(/above the maximum.*ada 105/);
+  it('refuses two rows that set the same points', async () => {
+    const { code, text } = await book(`${HEAD}ada,2A,=5,x\n4100,2A,=6,y`);
+    expect([code, text]).toEqual([
+      2,
+      expect.stringContaining('line 3 repeats the correction of ada'),
+    ]);
   });
+
+  it("follows the late penalty, and adds to the course's list", async () => {
+    const own = new Term();
+    const late = { id: 'ada', submitted: '2026-12-01 09:00:00' };
+    own.write(
+      'course.yaml',
+      'version: 2\nlabs: { 2A: { due: 2026-11-30 23:59 UTC } }\nlate: { percentPerDay: 10 }\ncorrections: first.csv',
+    );
+    const [first, second] = [
+      own.write('first.csv', `${HEAD}ada,2A,-5,x`),
+      own.write('second.csv', `${HEAD}ada,2A,15,y`),
+    ];
+    const args = [own.results('late', ['2A'], [late]), '--student', 'ada', '--corrections'];
+    expect((await own.gradebook(...args, second)).file).toMatch(
+      /−10 points: the penalty.*\n {2}−5 points.*\n {2}\+15 points.*\n\nYour grade: 100 of 100/,
+    );
+    expect((await own.gradebook(...args, first)).file).toContain('Your grade: 85 of 100');
+  });
+});
+
+it('a student in doubt gets no feedback, until a correction sets the points', async () => {
+  const term = new Term();
+  const all = CLASS.map(
+    (one): MadeUpSubmission => ({ ...one, canvasFile: `${one.id}_1_2_raft.ts` }),
+  );
+  const results = term.results(
+    'results',
+    ['2A'],
+    all.with(1, { ...all[1], id: 'bob', match: 'partial' }),
+    1,
+  );
+  term.write('results/submissions/bob/student.txt', 'Note: for a stranger');
+  expect(Object.keys((await feedback(term, results)).files)).toEqual(['ada_1_2_raft.ts']);
+  expect(await term.gradebook(results, '--student', 'bob')).toMatchObject({
+    code: 3,
+    file: expect.not.stringMatching(/\d+ points/),
+  });
+  const { files } = await feedback(
+    term,
+    results,
+    '--corrections',
+    term.write('list.csv', `${HEAD}bob,2A,=40,oral`),
+  );
+  expect(files['bob_1_2_raft.ts']).toBe(
+    'Lab 2A: 40 of 100 points\n  =40 points: a correction (oral).\n\nYour grade: 40 of 100 points\n',
+  );
 });
 
 it("Canvas's feedback fits the name of the upload, and tells no partner of a correction", async () => {
@@ -213,8 +248,8 @@ it("Canvas's feedback fits the name of the upload, and tells no partner of a cor
     term.write('list.csv', `${HEAD}bob,2A,-1,x`),
   );
   expect(files).toEqual({ 'cyd_LATE_13_903_-links.zip': expect.stringContaining('Note: for Cyd') });
-  expect(text).toMatch(/different feedback.*Ada Quill, Bob Marsh/);
-  expect(text).toMatch(/no graded upload.*dan/);
+  expect(text).toMatch(/partners would read it too.*Ada Quill, Bob Marsh/);
+  expect(text).toMatch(/without a graded upload.*dan/);
 });
 
 it.each([

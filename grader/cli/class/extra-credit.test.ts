@@ -15,13 +15,17 @@ labs:
 late: { percentPerDay: 10, budgetDays: 2 }
 gradebook: [{ column: Raft, points: 20, labs: [2B], extraCredit: [2C, 2D] }]`;
 
+const ONE_DATE = COURSE.replace('10-10', '10-20');
+
 /** @param days - The day in October on which Ada hands in each lab. */
 function gradebook(days: Readonly<Record<string, number>>, ...options: readonly string[]) {
   const term = new Term();
   const folders = Object.entries(days).map(([lab, day]) =>
     term.results(lab, [lab], [{ id: 'ada', people: [ADA], submitted: `2026-10-${day} 12:00` }], 1),
   );
-  return term.gradebook(...folders, '--course', term.write('course.yaml', COURSE), ...options);
+  const course = term.write('course.yaml', COURSE);
+  const file = options.includes('--export') ? [] : ['--export', term.export([ADA])];
+  return term.gradebook(...folders, '--course', course, ...file, ...options);
 }
 
 describe('the budget of late days', () => {
@@ -31,12 +35,7 @@ describe('the budget of late days', () => {
     ['goes to the extra credit that gains most', { '2B': 20, '2C': 12, '2D': 17 }, 20 + 1.6 + 20],
     ['is divided', { '2B': 20, '2C': 12, '2D': 16 }, 20 + 1.8 + 20],
   ])('%s', async (_, days, grade) => {
-    expect((await gradebook(days, '--to', 'canvas')).grades).toEqual({ ada: grade });
-  });
-
-  it('can be taken from extra credit by a later lab, but not the other way round', async () => {
-    expect((await gradebook({ '2C': 12 })).text).toMatch(/lab 2B has no results.*ada in lab 2C/);
-    expect((await gradebook({ '2B': 22 })).text).not.toContain('may still drop');
+    expect((await gradebook(days)).grades).toEqual({ ada: grade });
   });
 });
 
@@ -44,7 +43,7 @@ it('an account lists no losses for extra credit that an upload leaves out', asyn
   const term = new Term();
   const ada = { id: 'ada', people: [ADA], isLate: false, stalls: { '2C': 1 } };
   const results = term.results('results', ['2B', '2C'], [ada], 1);
-  const course = ['--course', term.write('course.yaml', COURSE)];
+  const course = ['--course', term.write('course.yaml', ONE_DATE)];
   const { file } = await term.gradebook(results, ...course, '--student', 'ada');
   expect(file).toContain('0 of 10 points of extra credit\n  Extra credit is optional');
   expect(file).not.toContain('−');
@@ -56,9 +55,9 @@ describe('--lab', () => {
   it.each([[[]], [['--into', 'Raft', '--out-of', '20']]])(
     'keeps the extra credit of a column, with %j',
     async (options) => {
-      const { grades, text } = await gradebook(days, '--to', 'canvas', ...options, '--lab', '2B');
+      const { grades, text } = await gradebook(days, ...options, '--lab', '2B');
       expect(grades).toEqual({ ada: 22 });
-      expect(text).toContain('Extra credit that counts with --lab: 2C.');
+      expect(text).toContain('gets 1 grade for lab 2B + 2C');
     },
   );
 
@@ -69,7 +68,14 @@ describe('--lab', () => {
       const people = [{ ...ADA, moodle: '7' }];
       const ada = { id: 'ada', people, isLate: false, canvasFile: 'ada_1_2_raft.ts' };
       const results = term.results('results', ['2B', '2C'], [ada], 1);
-      const options = ['--course', term.write('course.yaml', COURSE), '--to', to, '--lab', '2B'];
+      const options = [
+        '--course',
+        term.write('course.yaml', `${ONE_DATE}\naboveMaximum: allow`),
+        '--to',
+        to,
+        '--lab',
+        '2B',
+      ];
       const { code, text } = await term.gradebook(results, ...options);
       expect(code, text).toBe(0);
       const files = Object.values(unzipSync(readFileSync(term.at('import.csv'))));
@@ -81,41 +87,41 @@ describe('--lab', () => {
   );
 
   it('must select a whole column', async () => {
-    expect(await gradebook(days, '--to', 'canvas', '--lab', '2C')).toMatchObject({
+    expect(await gradebook(days, '--lab', '2C')).toMatchObject({
       code: 2,
-      text: expect.stringContaining('selects no whole column: "Raft" needs lab 2B'),
+      text: expect.stringContaining('fills no whole column: "Raft" needs lab 2B'),
     });
   });
 });
 
 describe('a grade above the maximum', () => {
-  const exportOf = (heading: string) => new Term().write('export.csv', `Username,${heading}\nada,`);
+  const HEADS = {
+    moodle: 'Username,Assignment: Raft (Real)\nada,',
+    brightspace: 'Username,Raft Points Grade <Numeric MaxPoints:20>\nada,',
+    blackboard: 'Username,Raft [Total Pts: 20 Score] |8\nada,',
+    canvas: 'Student,ID,SIS Login ID,Section,Raft (1)\nPoints Possible,,,,20\nAda Quill,1,ada,A,',
+    worksheet: 'Identifier,Full name,Grade,Maximum grade\nParticipant 7,Ada Quill,,20',
+  };
 
   it.each([
-    ['moodle', 'Assignment: Raft (Real)', /cancels the whole import.*"Unlimited grades"/],
-    ['brightspace', 'Raft Points Grade <Numeric MaxPoints:20>', /"Can Exceed"/],
-    ['blackboard', 'Raft [Total Pts: 20 Score] |8', /Blackboard may not take/],
-  ])('has a warning for %s', async (_, heading, warning) => {
-    const { text } = await gradebook({ '2B': 20, '2C': 10 }, '--export', exportOf(heading));
-    expect(text).toMatch(new RegExp(`Warning: .*${warning.source}.*: ada 22 of 20\\.`));
-    const full = await gradebook({ '2B': 20 }, '--export', exportOf(heading));
-    expect(full.text).not.toContain('above the maximum');
-  });
-
-  it('has one for Moodle without an export, and none for Canvas', async () => {
-    const textFor = async (to: string) =>
-      (await gradebook({ '2B': 20, '2C': 10 }, '--to', to)).text;
-    expect(await textFor('moodle')).toContain('"Unlimited grades"');
-    expect(await textFor('canvas')).not.toContain('above the maximum');
-  });
-
-  it("has one if a correction causes it in a lab's own column", async () => {
+    ['moodle', [2, 20, 22]],
+    ['brightspace', [2, 20, 22]],
+    ['blackboard', [2, 20, 22]],
+    ['canvas', [22, 20, 22]],
+    ['worksheet', [2, 20, 3]],
+  ] as const)('in %s, by default, with cap and with allow: %j', async (platform, outcomes) => {
     const term = new Term();
-    const { text } = await term.gradebook(
-      term.results('2A', ['2A'], [{ id: 'ada', people: [ADA] }], 1),
-      ...['--corrections', term.write('list.csv', 'student,lab,points,reason\nada,2A,5,x')],
-      ...['--to', 'moodle'],
-    );
-    expect(text).toMatch(/"Unlimited grades".*: ada 105 of 100\./);
+    const ada = { id: 'ada', people: [{ ...ADA, moodle: '7' }], isLate: false };
+    const results = [term.results('2B', ['2B'], [ada], 1), term.results('2C', ['2C'], [ada], 1)];
+    const file = term.write('platform.csv', HEADS[platform]);
+    for (const [at, rule] of ['', 'aboveMaximum: cap', 'aboveMaximum: allow'].entries()) {
+      term.write('course.yaml', `${COURSE}\n${rule}`);
+      const option = platform === 'worksheet' ? '--worksheet' : '--export';
+      const { code, text, table } = await term.gradebook(...results, option, file, '--lab', '2B');
+      const [, grade] =
+        Object.entries(table.at(-1) ?? {}).find(([head]) => /Raft|^Grade/.test(head)) ?? [];
+      // The exit code, or the grade if all is well.
+      expect(code || Number(grade), text).toBe(outcomes[at]);
+    }
   });
 });

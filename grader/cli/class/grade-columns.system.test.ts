@@ -15,7 +15,8 @@ it('class gradebook fills the column that the options name', async () => {
   const { code, text } = await gradebook('--into', '2A=Project', '--columns', 'login=Jina');
   expect(text).toContain('Kept in "Project": zoe 3');
   expect(text.match(/.*\r\n/g)).toEqual([`Jina,${HEADING}\r\n`, 'bob,14\r\n']);
-  expect(code).toBe(0);
+  // These results have no ids, so the uploads of ada and cy may be zoe's.
+  expect([code, text]).toEqual([3, expect.stringContaining('the upload ada, lab 2A')]);
 });
 
 it.each([
@@ -26,5 +27,7 @@ it.each([
 });
 
 it('class gradebook does not overwrite the export', async () => {
-  expect((await gradebook('--out', at('export.csv'))).text).toContain('--out would overwrite');
+  expect((await gradebook('--out', at('export.csv'))).text).toContain(
+    'this command uses that file',
+  );
 });

@@ -8,8 +8,6 @@ const COURSE = `version: 1
 labs: { 2A: { due: 2026-11-30 23:59 Europe/Berlin }, 2B: { due: 2026-12-14 23:59 Europe/Berlin } }
 late: { percentPerDay: 10, daysMax: 5 }`;
 
-const lastLine = (text: string) => text.trimEnd().split('\n').at(-1);
-
 describe('with Canvas', () => {
   const eve = { name: 'Evans, Eve', canvas: '4105', student: 'S4105', login: 'eve' };
   const hal = { name: 'Hart, Hal', canvas: '4108', student: 'S4108', login: 'hal' };
@@ -41,18 +39,16 @@ Points Possible,,,,,20,20
 
   it('a punctual time for a late upload is a doubt', async () => {
     const { grades, text } = await gradebook('eve,2026-11-30 18:00');
-    expect(grades).toEqual({ eve: 20 });
-    expect(lastLine(text)).toMatch(
-      /^Warning: .*eve \(lab 2A: on time in times.csv, line 1, but marked as late/,
-    );
+    expect(grades).toEqual({});
+    expect(text).toMatch(/marks the upload as late.*\n.*\(eve\), lab 2A: .*times.csv, line 1/);
   });
 
   it.each([
-    ['2B', 'eve,2026-12-16 18:00', /^Warning: lab 2A has no results.*budget.*: eve in lab 2B\.$/m],
-    ['2A', 'eve,2026-12-02 18:00', /^(?!.*Warning)/s],
-  ])('a budget of late days needs the earlier labs: %s', async (lab, times, says) => {
+    ['2B', 'eve,2026-12-16 18:00', undefined],
+    ['2A', 'eve,2026-12-02 18:00', 20],
+  ])('a budget of late days needs the earlier labs: %s', async (lab, times, grade) => {
     const course = COURSE.replace('5 }', '5, budgetDays: 2 }');
-    expect((await gradebook(times, { lab, course })).text).toMatch(says);
+    expect((await gradebook(times, { lab, course })).grades['eve']).toBe(grade);
   });
 
   const report = (...rows: readonly (readonly string[])[]) =>
@@ -60,7 +56,7 @@ Points Possible,,,,,20,20
       'Student Name,Student ID,Assignment Name,Due Date,Submitted Date',
       ...rows.map(
         ([name, day, due = 'Nov 30']) =>
-          `"Evans, Eve",4105,${name},"${due}, 2026","Dec ${day}, 2026, 6:00:00 PM CET"`,
+          `"Evans, Eve",4105,${name},"${due}, 2026, 11:59:00 PM CET","Dec ${day}, 2026, 6:00:00 PM CET"`,
       ),
     ].join('\n');
 
@@ -69,18 +65,27 @@ Points Possible,,,,,20,20
       report(['Raft 2A', '2'], ['Quiz', '8'], ['Lab2B', '20']),
     );
     expect(grades).toEqual({ eve: 16 });
-    expect(text).toContain('Assignments in times.csv that are not lab 2A: "Quiz", "Lab2B".');
-    expect(text).not.toContain('Warning');
+    expect(text).toContain(
+      'Times of other assignments: "Quiz" in times.csv, "Lab2B" in times.csv.',
+    );
   });
 
   it.each([
     [
       [
         ['Elections', '2'],
+        ['Quiz', '8', 'Dec 5'],
+      ],
+      0,
+      16,
+    ],
+    [
+      [
+        ['Elections', '2'],
         ['Quiz', '8'],
       ],
       2,
-      'times.csv has no row for lab 2A, only for "Elections", "Quiz"',
+      undefined,
     ],
     [
       [
@@ -88,41 +93,25 @@ Points Possible,,,,,20,20
         ['Quiz 2A', '8'],
       ],
       2,
-      'the column "Assignment Name" has several assignments',
+      undefined,
     ],
-    [[['Raft 2B', '20']], 2, 'Warning: times.csv has no row for lab 2A, only for: "Raft 2B".'],
-    [
-      [['', '2']],
-      0,
-      'Warning: lines of times.csv that name no assignment, and count for lab 2A: 2.',
-    ],
-    [[['Quiz', '2']], 0, 'Warning: the rows of "Quiz" in times.csv count for lab 2A.'],
-    [
-      [['Raft 2A', '4', 'Dec 3']],
-      0,
-      'later due date for these students: eve (lab 2A: 4 days late, but due Dec 3',
-    ],
-  ])('the report %j is in doubt', async (rows, code, says) => {
-    expect(await gradebook(report(...rows))).toMatchObject({
-      code,
-      text: expect.stringContaining(says),
-    });
-  });
-
-  it.each([
-    ['Dec 1, 2026, 11:59:00 PM CET', true],
-    ['Nov 30, 2026, 11:59:00 PM CET', false],
-  ])('a due date with seconds beside the due date %s', async (due, isLater) => {
-    const times = report(['Raft 2A', '2', 'X']).replace('X, 2026', due);
-    const { text } = await gradebook(times, { course: COURSE.replace('23:59', '23:59:59') });
-    expect(text.includes('a later due date for these students: eve')).toBe(isLater);
+    [[['Raft 2B', '20']], 3, undefined],
+    [[['', '2']], 0, 16],
+    [[['Quiz', '8', 'Dec 5']], 3, undefined],
+    // A later due date on the platform counts.
+    [[['Raft 2A', '4', 'Dec 3']], 0, 18],
+    // Canvas marks the upload as late, but the course allows more time.
+    [[['Raft 2A', '1', 'Nov 29']], 0, 18],
+  ])('the report %j gives the exit code %d', async (rows, code, grade) => {
+    const outcome = await gradebook(report(...rows));
+    expect([outcome.code, outcome.grades['eve']], outcome.text).toEqual([code, grade]);
   });
 
   it('a report of two quizzes is enough if nobody is late', async () => {
-    const quizzes = report(['Quiz 1', '2'], ['Quiz 2', '8']);
+    const quizzes = report(['Quiz 1', '2', 'Dec 1'], ['Quiz 2', '8', 'Dec 7']);
     const { grades, text } = await gradebook(quizzes, { isLate: false });
     expect(grades).toEqual({ eve: 20 });
-    expect(text).toContain('times.csv has no row for lab 2A');
+    expect(text).toContain('Times of other assignments');
   });
 
   it.each([
@@ -133,14 +122,14 @@ Points Possible,,,,,20,20
   ])('the download of %s, with a class list: %s', async (name, isListed, isGroup) => {
     const term = new Term();
     const record = { name, canvas: eve.canvas };
-    const own = { id: name, people: [isListed ? eve : record], exported: [record] };
+    const own = { id: name, version: 3, people: [isListed ? eve : record], exported: [record] };
     const absent = { id: 'hal', people: [hal], unreadable: NOTHING };
-    const { text } = await term.gradebook(
+    const { code, text, grades } = await term.gradebook(
       term.results('results', ['2A'], isListed ? [own, absent] : [own], 1),
       ...['--export', term.write('export.csv', EXPORT.replace('EX', ''))],
     );
-    expect(/^Warning: .*Canvas's list of groups as --roster: teamred\.$/m.test(text)).toBe(isGroup);
-    expect(text.includes('groups')).toBe(isGroup);
+    expect(code, text).toBe(isGroup ? 3 : 0);
+    expect(grades).toEqual({ eve: 20, ...(isListed && !isGroup && { hal: 0 }) });
   });
 
   it.each(['login,submitted\n', report(), ''])(
@@ -148,7 +137,7 @@ Points Possible,,,,,20,20
     async (times) => {
       expect(await gradebook(times, { isLate: false })).toMatchObject({ grades: { eve: 20 } });
       expect((await gradebook(times)).text).toMatch(
-        /no submission time found for eve;.*Late Assignments/,
+        /time of the upload is unknown.*eve.*--submitted/s,
       );
     },
   );
@@ -166,7 +155,7 @@ Points Possible,,,,,20,20
       ...['--export', term.write('export.csv', `${EXPORT}\n"Evans, Eve",4105,S4105,eve,B,EX,`)],
     );
     expect(grades).toEqual({});
-    expect(lastLine(text)).toMatch(/^Warning: .*Evans, Eve \("" in line 3 and "EX" in line 5\)/);
+    expect(text).toContain('Kept in "Raft 2A": Evans, Eve (eve) EX');
   });
 });
 
@@ -189,39 +178,65 @@ Participant 103,Cat Cole,"${status}",,20.00,"Thursday, 3 December 2026, 10:15 PM
     );
   }
 
-  it('a late report does not make an earlier Raft late', async () => {
-    const { file, text } = await gradebook({}, { hasSkippedUpload: true });
-    expect(file).toContain('grading,20,20.00');
-    expect(lastLine(text)).toMatch(/^Warning: an earlier upload was graded.*: cat\.$/);
+  it('a late report leaves the time of an earlier Raft in doubt, unless that is known', async () => {
+    const { code, file } = await gradebook({}, { hasSkippedUpload: true });
+    expect([code, file.includes('Cat')]).toEqual([3, false]);
+    const known = await gradebook({}, { hasSkippedUpload: true, submitted: '2026-12-01 10:00' });
+    expect(known.file).toContain('grading,18,20.00');
   });
 
   it.each([
-    'Submitted for grading - Extension granted until: Friday, 4 December 2026, 11:59 PM',
-    'Zur Bewertung abgegeben - Erweiterung der Abgabe möglich bis: Freitag, 4. Dezember 2026, 23:59',
-    '提出済み - 次の日時まで延長が許可されました: 2026年 12月 4日(金曜日) 23:59',
-  ])('an extension is a doubt until the late policy has it: %s', async (status) => {
-    const { text } = await gradebook({ status });
-    expect(lastLine(text)).toMatch(
-      /^Warning: .*cat \(lab 2A: 3 days late, but due .*2026.* in worksheet.csv, line 2/,
-    );
+    [{}, 0],
+    // The newer upload may have better code.
+    [{ stalls: { '2A': 9 } }, 3],
+  ])(
+    'another time with the same late days is a doubt only if points were lost: %j',
+    async (facts, code) => {
+      expect(await gradebook({}, { submitted: '2026-12-03 10:00', ...facts })).toMatchObject({
+        code,
+      });
+    },
+  );
+
+  it('a draft is graded, and the reasons say so', async () => {
+    const { code, text } = await gradebook({ status: 'Draft (not submitted)' });
+    expect([code, text]).toEqual([
+      0,
+      expect.stringContaining('The upload is a draft. (worksheet.csv, line 2)'),
+    ]);
+  });
+
+  it('an extension in an unknown language is a doubt, until the late policy has it', async () => {
+    const status = 'Kiendelezi hadi: Ijumaa, 4 Desemba 2026, 23:59';
+    expect(await gradebook({ status })).toMatchObject({ code: 3 });
     const granted = await gradebook(
       { status },
       {},
       COURSE.replace('5 }', '5, extensions: { cat: 4 } }'),
     );
     expect(granted.file).toContain(',20,20.00');
-    expect(granted.text).not.toContain('Warning');
+  });
+
+  it('a quoted line of code stays text in the comment', async () => {
+    const { file } = await gradebook({}, { error: 'raft.ts:1: for (;i<count && a>b' });
+    expect(file).toContain('i&lt;count &amp;&amp; a&gt;b');
   });
 
   it.each([
-    ['Good names. See me about your timers.', 'With a comment that stays: cat.'],
-    ['- handed in by mail', 'With a comment that stays: cat.'],
-    ['Lab 2A: 50 of 100 points. See me.', 'Warning: these comments state old points'],
-    ['Your grade: 5 of 20 points.', 'With a comment that stays: cat.'],
-  ])("a tutor's comment stays: %s", async (comment, says) => {
-    const { file, text } = await gradebook({ comment });
-    expect(file).toContain(`,-,${comment}\r\n`);
-    expect(text).toContain(says);
+    'Submitted for grading - Extension granted until: Friday, 4 December 2026, 11:59 PM',
+    'Zur Bewertung abgegeben - Erweiterung der Abgabe möglich bis: Freitag, 4. Dezember 2026, 23:59',
+    '提出済み - 次の日時まで延長が許可されました: 2026年 12月 4日(金曜日) 23:59',
+  ])('an extension counts: %s', async (status) => {
+    expect((await gradebook({ status })).file).toContain(',20,20.00');
+  });
+
+  it.each([
+    ['Good names. See me about your timers.', /,-,Good names. See me about your timers.\r\n/],
+    ['- handed in by mail', /,-,- handed in by mail\r\n/],
+    ['Your grade: 5 of 20 points.', /,-,Your grade: 5 of 20 points.\r\n/],
+    ['Lab 2A: 50 of 100 points. See me.', /,-,"Lab 2A: 70 of 100 .* 14 of 20 points. See me."/],
+  ])("a tutor's words stay: %s", async (comment, row) => {
+    expect((await gradebook({ comment })).file).toMatch(row);
   });
 
   it.each([
@@ -231,13 +246,13 @@ Participant 103,Cat Cole,"${status}",,20.00,"Thursday, 3 December 2026, 10:15 PM
     const term = new Term();
     const sheet = `ID,Vollständiger Name,Status,Ab,Bis,Ende,Bewertung,Bestwertung,Zuletzt geändert (Abgabe),Feedback
 Teilnehmer/in103,Cat Cole,Abgegeben,"Montag, 2. November 2026, 00:00","${due}","Montag, 7. Dezember 2026, 23:59",,"20,00","Donnerstag, 3. Dezember 2026, 22:15",`;
-    const { code, text } = await term.gradebook(
+    const { code, text, file } = await term.gradebook(
       term.results('results', ['2A'], [{ id: 'cat', people: [cat] }]),
       ...['--course', term.write('course.yaml', COURSE), '--to', 'moodle-worksheet'],
       ...['--worksheet', term.write('worksheet.csv', sheet)],
     );
     expect(code, text).toBe(0);
-    expect(text.includes('a later due date for these students: cat')).toBe(isLater);
+    expect(file).toContain(`Your grade: ${isLater ? 20 : 14} of 20`);
   });
 
   it.each([
@@ -255,7 +270,7 @@ Teilnehmer/in103,Cat Cole,Abgegeben,"Montag, 2. November 2026, 00:00","${due}","
   });
 });
 
-it('a trial with --scenario is a doubt', async () => {
+it('a grading with --scenario counts as the whole lab, and says so', async () => {
   const term = new Term();
   const results = term.results('results', ['2A'], [{ id: 'ada' }], { trial: 1 });
   const { text } = await term.gradebook(
@@ -265,63 +280,32 @@ it('a trial with --scenario is a doubt', async () => {
     '--into',
     'Raft',
   );
-  expect(lastLine(text)).toMatch(
-    /^Warning: results has only .* --scenario.*: 1 scenario of lab 2A\.$/,
-  );
+  expect(text).toMatch(/^results has only some scenarios.*: 1 scenario of lab 2A\.$/m);
 });
 
-it.each([
-  [['2A=First', '2B=Second'], ['ada (lab 2A)']],
-  [['2B=Second'], []],
-  [['Both'], ['ada (lab 2A), bob (lab 2B)']],
-])('the columns %j without an export name only the zeros in the file', async (into, zeros) => {
-  const term = new Term();
-  const { text } = await term.gradebook(
-    term.results('first', ['2A'], [{ id: 'ada', unreadable: NOTHING }, { id: 'bob' }], 1),
-    term.results('second', ['2B'], [{ id: 'ada' }], 1),
-    ...['--to', 'canvas', '--out-of', '20', '--into', ...into],
-  );
-  expect(text).toContain('this file replaces all earlier entries');
-  expect(text.match(/(?<=^Warning: 0 points.*: ).*(?=\.$)/gm) ?? []).toEqual(zeros);
-});
-
-it('15 zeros are counted, and the file of reasons names them all', async () => {
-  const term = new Term();
-  const all = Array.from({ length: 40 }, (_, at) => ({
-    id: `s${10 + at}`,
-    unreadable: at < 15 ? NOTHING : null,
-  }));
-  const { text } = await term.gradebook(term.results('results', ['2A'], all, 1));
-  expect(lastLine(text)).toMatch(
-    /^Warning: 0 points.* \(15\): s10 .* and 5 more in import-reasons\.txt\.$/,
-  );
-  expect(readFileSync(term.at('import-reasons.txt'), 'utf8')).toMatch(/^Warning: 0 points.*s24 /m);
-});
-
-it('in a class of 200, the routine is counted, and the one doubt comes last', async () => {
+it('in a class of 200, the output is short, and prints one --replace that settles all entries', async () => {
   const term = new Term();
   const people = Array.from({ length: 200 }, (_, at) => ({
     name: `N${at}`,
     login: `s${at}`,
     student: `9${at}`,
   }));
-  const all = people.map((one, at) => ({ id: one.login, people: [one], isLate: at < 15 }));
-  const times = people.slice(0, 16).map(({ login }) => `${login},2026-12-02 09:30`);
+  const all = people.map((one) => ({ id: one.login, people: [one] }));
   const earlier = readFileSync(term.export(people), 'utf8').replaceAll(',A,', ',A,10');
-  const { text } = await term.gradebook(
+  const args = [
     term.results('results', ['2A'], all, 1),
-    ...[
-      '--course',
-      term.write('course.yaml', COURSE),
-      '--submitted',
-      term.write('times.csv', times.join('\n')),
-    ],
-    ...['--export', term.write('export.csv', earlier), '--into', 'Raft'],
-  );
-  expect(text).toContain('Replaced in "Raft": 200, see import-reasons.txt.');
-  expect(text.match(/^Warning.*/gm)).toEqual([lastLine(text)]);
-  expect(lastLine(text)).toContain('s15 (lab 2A: 2 or 0 days late)');
-  expect(text.length).toBeLessThan(24 * 80);
-  const reasons = readFileSync(term.at('import-reasons.txt'), 'utf8');
-  expect([/ 10 → /g, /: 80 of 100/g].map((one) => reasons.match(one)?.length)).toEqual([200, 16]);
+    '--export',
+    term.write('export.csv', earlier),
+    '--into',
+    'Raft',
+  ];
+  const { code, text } = await term.gradebook(...args);
+  expect([code, text.split('\n').length < 30]).toEqual([3, true]);
+  expect(text).toContain('and 190 more in import-reasons.txt');
+  expect(
+    readFileSync(term.at('import-reasons.txt'), 'utf8').match(/10 there, 20 here/g),
+  ).toHaveLength(200);
+  const [replace = ''] = /--replace .*/.exec(text) ?? [];
+  const replaced = await term.gradebook(...args, ...replace.split(' '));
+  expect([replaced.code, Object.keys(replaced.grades).length]).toEqual([0, 200]);
 });

@@ -1,6 +1,5 @@
 /** The options and the help of `raft-lab class gradebook`. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { formatsOfMany } from '../../class/formats/index.ts';
 import { columnsOption, encodingOption } from '../common/list-options.ts';
 import { audienceOption, courseOption, labOption, safetyCapOption } from '../common/options.ts';
 
@@ -9,39 +8,31 @@ export const MOODLE_FEEDBACK = 'moodle-feedback';
 export const CANVAS_FEEDBACK = 'canvas-feedback';
 
 const HELP = `
-A policy for late submissions is a file such as
-  {"version": 1, "graceMinutes": 15, "freeDays": 1, "percentPerDay": 10, "daysMax": 5}
-
-  graceMinutes   minutes after the due date that are still on time
-  freeDays       late days without penalty, per lab
-  percentPerDay  deducted for each full or partial day
-  daysMax        a submission that is later than this earns 0
-
-The course file can have the policy and the due dates; the options win over it.
-A policy can also contain
-  budgetDays     additional late days without penalty, for all labs together
-  due            due dates, such as {"2A": "2026-11-30 23:59 Europe/Berlin"}
-  extensions     additional days for a student, such as {"ada": 3, "bob": {"2A": 7}}
+Without <results>, the command takes the newest results in the folder of the
+course file. That file has the late policy, the corrections and the columns.
+docs/teachers/gradebooks.md describes the steps for each platform.
 
 Examples:
-  npx raft-lab class gradebook results --export gradebook.csv --out import.csv
+  npx raft-lab class gradebook --lab 2A --export gradebook.csv --out import.csv
+  npx raft-lab class gradebook --worksheet sheet-2A.csv --out import.csv
   npx raft-lab class gradebook results --export gradebook.csv --into "2A=Raft 1" \\
     --out import.csv
-  npx raft-lab class gradebook results --to canvas --out canvas.csv
-  npx raft-lab class gradebook results --student ada
-  npx raft-lab class gradebook results --to moodle-worksheet --worksheet grades.csv \\
-    --out import.csv
-  npx raft-lab class gradebook results --late policy.json \\
-    --due "2026-11-30 23:59 Europe/Berlin"`;
+  npx raft-lab class gradebook --student ada
+
+Exit code: 0 if every grade is certain. 3 if some are in doubt; the file has the
+others. 2 if the command refuses its input, and writes no file.`;
 
 export const gradebookCommand = (group: CommandUnknownOpts) =>
   group
     .command('gradebook')
-    .description('Apply late penalties, and write the gradebook. Stored grades do not change.')
-    .argument('<results...>', 'folders of results, each for different labs')
+    .description(
+      'Apply late penalties and corrections, and write the file that a platform imports.',
+    )
+    .argument('[results...]', 'folders of results (default: those beside the course file)')
     .addOption(
       new Option('--to <format>', 'format of a course platform').choices([
-        ...formatsOfMany.keys(),
+        'canvas',
+        'moodle',
         'blackboard',
         'brightspace',
         WORKSHEET,
@@ -52,7 +43,7 @@ export const gradebookCommand = (group: CommandUnknownOpts) =>
     .option('--out <file>', 'write to this file instead of the terminal')
     .option('--student <name>', "write one student's account in words, and no gradebook")
     .option('--reasons <file>', 'write the reasons for all changed and missing grades to this file')
-    .option('--corrections <csv>', 'list with the columns student, lab, points and reason')
+    .option('--corrections <csv>', 'corrections to add to those of the course file')
     .option('--worksheet <csv>', 'grading worksheet from Moodle, to be filled in')
     .addOption(labOption())
     .addOption(audienceOption())
@@ -64,13 +55,11 @@ export const gradebookCommand = (group: CommandUnknownOpts) =>
     .option('--export <csv>', 'gradebook that the platform exported, to be filled in')
     .option('--into <column...>', 'name or id of the column; for single labs: 2A=<column>')
     .option('--out-of <points>', 'points of the column, if the export does not state them')
+    .option('--replace <student...>', 'replace the entries that these students already have')
     .optionsGroup('Late days:')
-    .option('--late <file>', 'policy for late submissions')
+    .option('--late <file>', 'policy for late submissions, if the course file has none')
     .option('--due <time>', 'due date, such as "2026-11-30 23:59 Europe/Berlin"')
-    .option(
-      '--submitted <csv...>',
-      'submission times, if the export had none; one list for each folder of results',
-    )
+    .option('--submitted <csv...>', 'submission times, if the results have none')
     .addOption(
       new Option('--date-order <order>', 'order of day, month and year in these lists').choices([
         'dmy',

@@ -1,7 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { NOTHING } from '../../class/intake/open-submission.ts';
-import { expectQuote } from '../../testing/quotes.test-helper.ts';
 import { Term } from './term.test-helper.ts';
 
 const ada = { name: 'Ada Quill', login: 'ada', student: '4101' };
@@ -10,68 +9,7 @@ const alone = [ada, bob].map((person) => ({ id: person.login, people: [person] }
 const POLICY = { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 };
 const DUE = '2026-11-30 23:59 Europe/Berlin';
 
-describe('a term with two due dates', () => {
-  const page = 'docs/teachers/instructor-guide.md';
-  const guide = readFileSync(page, 'utf8');
-  const example = guide.slice(guide.indexOf('## A term with two due dates'));
-  const [, course = ''] = /```\w+\n(.*?)```/s.exec(example) ?? [];
-  const handedIn = (...times: readonly string[]) =>
-    alone.map((one, at) => ({ ...one, submitted: times[at] ?? null }));
-
-  const twoColumns = `Student,ID,SIS User ID,SIS Login ID,Section,Elections (1),Replication (2)
-Points Possible,,,,,20,20
-Ada Quill,,4101,ada,A,,
-Bob Marsh,,4102,bob,A,,`;
-
-  it('gives the output that the guide shows', { tags: 'renew' }, async () => {
-    const term = new Term();
-    const commands =
-      example.match(/(?<=^ {4}npx raft-lab ).*/gm)?.map((line) => line.split(' ')) ?? [];
-    const late = [
-      ['bob', '2026-12-02 09:30'],
-      ['ada', '2026-12-16 20:00'],
-    ];
-    for (const [at, words] of commands.filter(([, name]) => name === 'grade').entries()) {
-      const after = (option: string): string => words[words.indexOf(option) + 1] ?? '';
-      const marked = alone.map((one) => ({ ...one, isLate: one.id === late[at]?.[0] }));
-      term.results(after('--out'), [after('--lab')], marked);
-      term.write(`times-${after('--lab')}.csv`, `${late[at]}`);
-    }
-    term.write('gradebook.csv', twoColumns);
-    const [filled, told] = commands
-      .filter(([, name]) => name === 'gradebook')
-      .map((words) => [
-        ...words.slice(2).map((word) => (/^results|\.csv$/.test(word) ? term.at(word) : word)),
-        ...['--course', term.write('course.yaml', course)],
-      ]);
-    const { text, file } = await term.gradebook(...(filled ?? []));
-    expect(text).not.toContain('Warning');
-    expect(file).toMatch(/ada,A,20,20\r\n.*bob,A,16,20\r\n$/);
-    const first = filled?.filter((word) => !/-2B(\.csv)?$/.test(word)) ?? [];
-    expect((await term.gradebook(...first)).file).toMatch(/ada,A,20\r\n.*bob,A,16\r\n$/);
-    const [reasons = ''] = /^.*\nbob, .*\n( .*\n)+/m.exec(text) ?? [];
-    expectQuote({ page, after: 'After the first due date' }, reasons);
-    expectQuote({ page, after: 'If Bob asks' }, (await term.gradebook(...(told ?? []))).file);
-  });
-
-  it('warns if one upload meets both, and names each deduction', async () => {
-    const term = new Term();
-    const results = term.results(
-      'results',
-      ['2A', '2B'],
-      handedIn('2026-12-14 20:00', '2026-12-14 21:00'),
-    );
-    const options = [
-      '--course',
-      term.write('course.yaml', course),
-      '--export',
-      term.write('export.csv', twoColumns),
-    ];
-    const { text } = await term.gradebook(results, ...options);
-    expect(text).toMatch(/Warning: results has one upload .* --lab 2A --out results-2A/);
-    expect(text.match(/^\w+, lab 2A: 0 of 100 points.*\n.* 14 days late/gm)).toHaveLength(2);
-  });
-
+describe('the reasons', () => {
   it('names the students whose points a changed course file changes', async () => {
     const term = new Term();
     const results = term.results('results', ['2A'], [{ id: 'ada', isUnsafe: true }, { id: 'bob' }]);
@@ -100,31 +38,18 @@ describe('a student without results in one lab', () => {
 
   it.each(['bob', 'Bob Marsh_202', 'team-red'])('has no grade while %s is ungraded', async (id) => {
     const { code, text, grades } = await termWith([...onlyAda, { id, isUngraded: true }]).fill();
-    expect({ code, grades }).toEqual({ code: 0, grades: { ada: 20 } });
-    expect(text).toMatch(/^bob, lab 2B: no grade yet\n.*\(2B/m);
+    expect({ code, grades }).toEqual({ code: 3, grades: { ada: 20 } });
+    expect(text).toMatch(/^The grading in 2B is not complete.*^ {2}Bob Marsh \(bob\), lab 2B$/ms);
   });
 
   it.each([
     [[], /^bob,.*,100,0,100,100,,,,not graded,200,not graded\r$/m],
-    [['--to', 'canvas'], /^Bob Marsh,.*,100,\r$/m],
-    [
-      ['--to', 'moodle'],
-      /^bob,100,"Lab 2B: The submission is not graded yet.*\n.*100 points",,\r$/m,
-    ],
-    [['--to', 'moodle', '--into', 'Raft', '--out-of', '20'], /^Username,Raft\r\nada,20\r\n$/],
-    [['--to', 'moodle-worksheet'], /^Participant 11,Bob Marsh,,200/m],
     [['--student', 'Bob Marsh'], /^Lab 2B: no grade yet$/m],
   ])('is not graded in the format %j', async (options, row) => {
     const { term, folders } = termWith([...onlyAda, { id: 'bob', isUngraded: true }]);
     const { text, file } = await term.gradebook(...folders, ...options);
     expect(file).toMatch(row);
-    expect(text).toContain('bob, lab 2B: no grade yet');
-  });
-
-  it('brings a warning if an import file can erase an earlier grade', async () => {
-    const { term, folders } = termWith([...onlyAda, { id: 'bob', isUngraded: true }]);
-    const { text } = await term.gradebook(...folders, '--to', 'canvas');
-    expect(text).toContain('an empty cell erases an earlier grade');
+    expect(text).toMatch(/not complete.* {2}bob, lab 2B\n/s);
   });
 
   it('is in the file of --reasons, also with --student', async () => {
@@ -138,25 +63,19 @@ describe('a student without results in one lab', () => {
     rmSync(term.at('2B/grades.csv'));
     expect(await fill()).toMatchObject({
       grades: { ada: 20 },
-      text: expect.stringMatching(/NOT GRADED.*: bob\./),
+      text: expect.stringMatching(/not complete.*\n {2}Bob Marsh/),
     });
   });
 
   it.each([
     [onlyAda, 'No submission was found'],
     [[...onlyAda, { id: 'bob', people: [bob], unreadable: NOTHING }], 'Nothing was handed in'],
-    [
-      [...onlyAda, { id: 'bob', people: [bob], unreadable: 'no raft.ts' }],
-      'could not read the Raft: no raft.ts',
-    ],
   ])('gets 0 for it if the grading is complete, and is named: %#', async (second, reason) => {
-    const { term, folders, fill } = termWith(second);
+    const { fill } = termWith(second);
     expect(await fill()).toMatchObject({
       grades: { ada: 20, bob: 10 },
       text: expect.stringContaining(reason),
     });
-    const { file } = await term.gradebook(...folders, '--to', 'moodle-worksheet', '--out-of', '20');
-    expect(file).toContain('Bob Marsh,10,20');
   });
 });
 
@@ -168,7 +87,6 @@ describe('late days', () => {
     return term.gradebook(term.results('results', ['2A'], submissions, 1), ...late);
   }
   const onTime = alone.map((one) => ({ ...one, isLate: false }));
-  const together = [{ id: 'ada', people: [ada, bob] }];
 
   it.each([
     'Username,SIS User ID,Submitted\nbob,4101',
@@ -181,33 +99,29 @@ describe('late days', () => {
     expect([code, file]).toEqual([2, '']);
   });
 
-  it('name a student whom only the list calls late', async () => {
-    const { text } = await gradebook(onTime, 'bob,2026-12-04 10:00');
-    expect(text).toContain(
-      'the platform says otherwise for these students: bob (lab 2A: 4 or 0 days late)',
-    );
-  });
-
-  it("warn of a deduction during a partner's extension", async () => {
-    const { text } = await gradebook(
-      together,
-      'ada,2026-12-02 10:00',
-      ',\n"extensions": {\n"ada": 2}',
-    );
+  it('are in doubt for a student whom only the list calls late', async () => {
+    const { code, text, table } = await gradebook(onTime, 'bob,2026-12-04 10:00');
+    expect([code, ...table.map((row) => row['2A'])]).toEqual([3, '100', 'not graded']);
     expect(text).toMatch(
-      /Warning: the same code .* on time for Ada Quill .*policy.json:3\) and 2 days late for Bob Marsh/,
+      /marks the upload as on time.*\n {2}bob, lab 2A: 2026-12-04 10:00 \(times.csv, line 1\)/,
     );
   });
 
-  it("count a group's row for the members without their own", async () => {
-    const team = [{ id: 'team-red', people: [ada, bob] }];
-    const { text } = await gradebook(team, 'team-red,2026-11-30 10:00\nada,2026-12-02 10:00');
-    expect(text).toMatch(/2 days late for Ada Quill .* and on time for Bob Marsh .*line 1/);
-  });
+  it.each([
+    ['ada,2026-12-02 10:00', ',"extensions": {"ada": 2}', ['100', '80']],
+    ['team-red,2026-11-30 10:00\nada,2026-12-02 10:00', '', ['80', '100']],
+    ['ada,2026-12-03 10:00\nbob,2026-11-20 10:00', '', ['70', '100']],
+  ])(
+    'are those of the group, unless a member has a row or an extension: %j',
+    async (times, more, points) => {
+      const { table } = await gradebook([{ id: 'team-red', people: [ada, bob] }], times, more);
+      expect(table.map((row) => row['2A'])).toEqual(points);
+    },
+  );
 
   it('count a later row that names a student by another id', async () => {
-    const { text } = await gradebook(onTime, 'ada,2026-11-30 10:00\n4101,2026-12-02 10:00');
-    expect(text).toMatch(/give way to a later time.*: 1 .*ada, lab 2A: 80 of 100/s);
+    const { text } = await gradebook(alone, 'ada,2026-11-30 10:00\n4101,2026-12-02 10:00');
+    expect(text).toMatch(/ada, lab 2A: 80 of 100/);
   });
 
   it.each([[[bob, ada]], [[bob]]])('follow a team name to its new members: %#', async (people) => {
@@ -222,18 +136,11 @@ describe('late days', () => {
     expect(text).toContain('Bob Marsh, lab 2B: 90 of 100');
   });
 
-  it('warn of two times for the same code', async () => {
-    const { text } = await gradebook(together, 'ada,2026-12-03 10:00\nbob,2026-11-20 10:00');
-    expect(text).toMatch(
-      /Warning: .*2026-12-03 10:00 in times.csv, line 1.*2026-11-20 10:00 in times.csv, line 2/,
-    );
-  });
-
   it.each([
     ['"extensions": {"bob": {"2": 2}}', 'policy.json:1: there is no lab "2"'],
     ['"due": {"2Z": "2026-11-01 10:00 UTC"}', 'there is no lab "2Z"'],
     ['"extensions": {"bob": 2, "bob": 1}', '"bob" appears twice'],
-    ['"extensions": {"bob": 2, "4102": 1}', 'one who has another extension'],
+    ['"extensions": {"bob": 2, "4102": 1}', 'has two extensions'],
   ])('refuse a policy with %s', async (more, says) => {
     const { code, text } = await gradebook(onTime, 'bob,2026-12-02 10:00', `,${more}`);
     expect([code, text]).toEqual([2, expect.stringContaining(says)]);
@@ -254,9 +161,7 @@ it('a row of an export that names two students gets no grade, and takes none fro
     'Raft',
   );
   expect(grades).toEqual({ bob: 20 });
-  expect(text).toContain(
-    'lines of export.csv that name more than one student, and get no grade: 3 (ada and bob).',
-  );
+  expect(text).toMatch(/no certain row in export.csv.*\n {2}the upload ada, lab 2A\n {2}Ada Quill/);
 });
 
 it('a submission that names two students gives neither of them a grade', async () => {
@@ -286,17 +191,25 @@ it('a submission that names two students gives neither of them a grade', async (
     'Raft',
   );
   expect(grades).toEqual({ cy: 20 });
-  expect(text).toMatch(/enter these by hand: upload\..*NOT GRADED.*: ada, bob\./s);
+  expect(text).toMatch(/not all known: upload\.\n {2}Ada Quill.*\n {2}Bob Marsh/);
 });
 
 it('a long list of reasons becomes a summary and a file', async () => {
   const term = new Term();
   const unsafe = Array.from({ length: 21 }, (_, at) => ({ id: `s${at}`, isUnsafe: true }));
   const { text } = await term.gradebook(term.results('results', ['2A'], unsafe, 5));
-  expect(text).toContain('for 21 students: 21 capped.\nThe reasons are in import-reasons.txt.');
+  expect(text).toContain('of 21 students: 21 capped.\nSee import-reasons.txt.');
   expect(
     readFileSync(term.at('import-reasons.txt'), 'utf8').match(/lab 2A: 70 of 100/g),
   ).toHaveLength(21);
+  await term.gradebook(term.results('few', ['2A'], alone, 1));
+  expect(readFileSync(term.at('import-reasons.txt'), 'utf8')).not.toContain('70 of 100');
+
+  // The instructor's own file of that name stays.
+  term.write('import-reasons.txt', 'my notes');
+  expect(await term.gradebook(term.at('few'))).toMatchObject({ code: 0 });
+  expect(await term.gradebook(term.at('results'))).toMatchObject({ code: 2, file: '' });
+  expect(readFileSync(term.at('import-reasons.txt'), 'utf8')).toBe('my notes');
 });
 
 describe('two gradings', () => {
@@ -321,16 +234,13 @@ describe('two gradings', () => {
   it('give no 0 to namesakes whom no id tells apart', async () => {
     const namesake = (moodle: string) => ({ id: moodle, people: [{ name: 'Chen Wei', moodle }] });
     const { text } = await gradebook(['11', '12'].map(namesake), ['21', '22'].map(namesake));
-    expect(text).toContain('4 students: 4 not graded.');
+    expect(text).toMatch(/but several students do.*4 grades wait/s);
   });
 });
 
 it.each([
   [{ submitted: '2026-12-02 09:00' }, /Earlier labs used 2 days of the budget.*\n.*This leaves 80/],
-  [
-    { isUngraded: true },
-    'lab 2A is not graded yet, and shares the budget of late days. These grades may still drop: bob in lab 2B.',
-  ],
+  [{ isUngraded: true }, /late days of lab 2A are uncertain.*\n {2}bob, lab 2B/],
 ])('--lab says how another lab affects the budget of late days: %j', async (first, line) => {
   const term = new Term();
   const { text } = await term.gradebook(
@@ -348,7 +258,7 @@ it('errors pass no control character to the terminal', async () => {
   const results = term.results('results', ['2A'], [{ id }], 1);
   const twice = [id, 'b'].map((one) => ({ id: one, people: [ada] }));
   for (const args of [
-    [results, results],
+    [results, term.results('again', ['2A'], [{ id }], 1)],
     [term.results('twice', ['2A'], twice, 1)],
     [results, '--late', term.write('policy.json', JSON.stringify({ ...POLICY, [id]: 1 }))],
   ]) {

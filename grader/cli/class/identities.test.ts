@@ -34,7 +34,8 @@ async function graded(term: Term, folders: readonly string[], roster: string | n
   const { submissions } = await findCohort({ folder: term.at('subs'), list, attempt: 'last' });
   const all = submissions.map(({ attempts, ...one }) => ({
     ...one,
-    unreadable: attempts.length === 0 ? NOTHING : one.id.startsWith('Team Blue') ? 'broken' : null,
+    unreadable: attempts.length === 0 ? NOTHING : null,
+    ...(one.id.startsWith('Team Blue') && { error: 'broken' }),
   }));
   const path = term.results('results', ['2A'], all, 1);
   for (const { id } of all) term.write(`results/submissions/${id}/student.txt`, id);
@@ -45,7 +46,8 @@ async function filled(term: Term, results: string, sheet: string) {
   const options = ['--to', 'moodle-worksheet', '--worksheet', term.write('sheet.csv', sheet)];
   const { code, text, file } = await term.gradebook(results, ...options);
   const { data } = papa.parse<Record<string, string>>(file, { header: true, skipEmptyLines: true });
-  return { code, text, grades: data.map((row) => row['Grade']) };
+  const gradeOf = (name: string) => data.find((row) => row['Full name'] === name)?.['Grade'] ?? '';
+  return { code, text, grades: NAMES.map(gradeOf) };
 }
 
 it("a group's number is never a participant's", async () => {
@@ -73,7 +75,7 @@ it("a group's number is never a participant's", async () => {
     else if (code === 2) expect(text).toContain('--roster <grading worksheet>');
     else {
       expect(grades).toEqual(['', '', '', '']);
-      for (const name of NAMES) expect(text.slice(text.indexOf('NOT GRADED'))).toContain(name);
+      for (const name of NAMES) expect(text).toContain(`  ${name}, lab 2A`);
     }
   });
   await fc.assert(property, { numRuns: 25 });
@@ -90,11 +92,11 @@ it.each([
   expect(grades).toEqual(['20', '20', '0', '0']);
 });
 
-it('the default group is everybody without a group', async () => {
+it('the default group is a guess', async () => {
   const term = new Term();
   const sheet = worksheet([1, 2, 3, 4], PAIRS).replaceAll('Team Red', 'Default group');
   const results = await graded(term, ['Default group', 'Team Blue_2'], sheet);
-  expect((await filled(term, results, sheet)).grades).toEqual(['20', '20', '0', '0']);
+  expect((await filled(term, results, sheet)).grades).toEqual(['', '', '0', '0']);
 });
 
 it("the feedback of a group has the group's number", async () => {
@@ -107,12 +109,12 @@ it("the feedback of a group has the group's number", async () => {
   ]);
 });
 
-it("warns of results in which 0.7.0 took a group's number for a participant's", async () => {
+it("doubts results in which 0.7.0 took a group's number for a participant's", async () => {
   const term = new Term();
   const people = [{ name: 'Bob Marsh', moodle: '2', group: 'Team Red' }];
   const stored = { id: 'Team Blue_2', people, exported: [{ name: 'Team Blue', moodle: '2' }] };
   const { text } = await term.gradebook(term.results('results', ['2A'], [stored], 1));
-  expect(text).toMatch(/Warning: .*number of a Moodle group.*Team Blue_2 → Bob Marsh/);
+  expect(text).toMatch(/matches the student only in part.*\n.*Team Blue_2/);
 });
 
 it('the participant numbers of two assignments join nobody', async () => {
@@ -123,7 +125,7 @@ it('the participant numbers of two assignments join nobody', async () => {
   expect(file.trim().split('\n')).toHaveLength(3);
 });
 
-it('warns if a number without a heading is an id of a platform', async () => {
+it('a number without a heading is a student number before it is an id of a platform', async () => {
   const term = new Term();
   const all = [
     { id: 'ada', people: [{ login: 'ada', student: '11', canvas: '22' }] },
@@ -138,12 +140,11 @@ it('warns if a number without a heading is an id of a platform', async () => {
     daysMax: 5,
     extensions: { 33: 1 },
   };
-  const times = ['11', '22', '33'].map((id) => `${id},2026-11-30 10:00`).join('\n');
-  const { text } = await term.gradebook(
+  const times = ['11', '22', '33'].map((id) => `${id},2026-12-0${id[0]} 10:00`).join('\n');
+  const { table } = await term.gradebook(
     term.results('results', ['2A'], all, 1),
     ...['--late', term.write('late.json', JSON.stringify(policy))],
     ...['--due', '2026-11-30 23:59 UTC', '--submitted', term.write('times.csv', times)],
   );
-  expect(text).toContain('1 (of bob, but count for ada)');
-  expect(text).toMatch(/Warning: these extensions match by a Canvas id.*33 = cat/);
+  expect(table.map((row) => row['2A days late'])).toEqual(['1', '2', '2']);
 });

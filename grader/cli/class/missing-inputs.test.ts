@@ -1,7 +1,9 @@
 /** `class gradebook` with results that lack something, and with times and due dates in the wrong place. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { ResultsDirectory } from '../../class/directory.ts';
 import { NOTHING } from '../../class/intake/open-submission.ts';
+import { linksOf } from '../../class/term.ts';
 import { Term } from './term.test-helper.ts';
 
 const COURSE = `version: 1
@@ -11,9 +13,7 @@ gradebook:
   - { column: Elections, points: 20, labs: [2A] }
   - { column: Replication, points: 20, labs: [2B] }`;
 
-const warningsIn = ({ text }: { text: string }) => text.match(/^Warning.*/gm) ?? [];
-
-/** Ada hands in both labs. Returns the warnings, and her points. */
+/** Ada hands in both labs. Returns the exit code, and her points. */
 async function twoLabs(
   lists: readonly (readonly [string, string])[],
   isLate = [true, true],
@@ -27,22 +27,55 @@ async function twoLabs(
     ...['--course', term.write('course.yaml', COURSE), ...more],
     ...['--submitted', ...lists.map(([name, text]) => term.write(name, text))],
   );
-  return { warnings: warningsIn(outcome), points: outcome.file.trim().split(',').at(-1) };
+  return [outcome.code, outcome.table[0]?.['counts']];
 }
 
 const [FIRST, SECOND] = ['ada,2026-12-01 09:00', 'ada,2026-12-16 09:00'];
 
 it.each([
-  [0, ['a.csv', FIRST], ['b.csv', SECOND]],
-  [0, ['times_2A.csv', FIRST], ['times_2B.csv', SECOND]],
-  [1, ['b.csv', SECOND], ['a.csv', FIRST]],
-  [1, ['b.csv', SECOND], ['b.csv', SECOND]],
-  [1, ['times_2A.csv', FIRST], ['times_2C.csv', SECOND]],
-] as const)('%i doubts about the lists %j and %j', async (count, first, second) => {
-  const { warnings } = await twoLabs([first, second], []);
-  expect(warnings.filter((line) => !line.includes('0 points'))).toEqual(
-    Array(count).fill(expect.stringMatching(/another lab.* counts for results-2B/)),
-  );
+  [
+    ['a.csv', FIRST],
+    ['b.csv', SECOND],
+    [0, '170'],
+  ],
+  [
+    ['times_2A.csv', FIRST],
+    ['times_2B.csv', SECOND],
+    [0, '170'],
+  ],
+  [
+    ['times_2A.csv', FIRST],
+    ['times_2C.csv', SECOND],
+    [3, 'not graded'],
+  ],
+  [
+    ['a.csv', SECOND],
+    ['b.csv', SECOND],
+    [2, undefined],
+  ],
+  [
+    ['a.csv', 'ada,2026-12-20 09:00'],
+    ['b.csv', SECOND],
+    [2, undefined],
+  ],
+] as const)('the lists %j and %j give the same in any order', async (first, second, outcome) => {
+  expect(await twoLabs([first, second], [])).toEqual(outcome);
+  expect(await twoLabs([second, first], [])).toEqual(outcome);
+});
+
+it('on Canvas, a second late upload needs the report from before it too', async () => {
+  const term = new Term();
+  const ada = { id: 'ada', isLate: true, previous: { submitted: null, isLate: true } };
+  const results = term.results('results', ['2A'], [ada], 1);
+  term.write('course.yaml', COURSE);
+  const [old, recent] = [
+    term.write('old.csv', FIRST),
+    term.write('new.csv', 'ada,2026-12-03 09:00'),
+  ];
+  expect((await term.gradebook(results, '--submitted', old)).text).toContain('both lists');
+  expect((await term.gradebook(results, '--submitted', recent, old)).table).toMatchObject([
+    { counts: '70' },
+  ]);
 });
 
 it.each([
@@ -51,50 +84,105 @@ it.each([
 ])("one report serves all labs by the course's columns: %j", async (rows, isLate, points) => {
   const text = ['login,assignment,submitted', ...rows.map((row) => `ada,${row} 09:00`)].join('\n');
   const list = ['late.csv', text] as const;
-  expect(await twoLabs([list, list], isLate)).toEqual({ warnings: [], points });
+  expect(await twoLabs([list, list], isLate)).toEqual([0, points]);
 });
 
-it("a due date that differs from the course's is a doubt", async () => {
-  const { warnings } = await twoLabs(
-    [
-      ['a.csv', FIRST],
-      ['b.csv', SECOND],
-    ],
-    [],
-    '--due',
-    '2026-12-14 23:59 UTC',
+it.each([
+  [['--due', '2026-12-14 23:59 UTC'], '--due gives one date to labs that have different ones'],
+  [['--late', 'policy.json'], 'course.yaml has a late policy, and so has policy.json'],
+  [['--to', 'canvas'], 'add --export <csv>'],
+  [['--to', 'moodle-worksheet'], 'add --worksheet <csv>'],
+])('%j is refused', async (options, says) => {
+  const term = new Term();
+  const folders = ['2A', '2B'].map((lab) => term.results(lab, [lab], [{ id: 'ada' }], 1));
+  term.write('course.yaml', COURSE);
+  expect(await term.gradebook(...folders, ...options)).toMatchObject({
+    code: 2,
+    text: expect.stringContaining(says),
+  });
+});
+
+it('two assignments must not have recorded the times of one worksheet', async () => {
+  const term = new Term();
+  const person = { name: 'Ada Quill', moodle: '7' };
+  const row = {
+    person,
+    source: '',
+    submitted: '2026-11-30 09:00',
+    unseen: null,
+    dues: [],
+    isDraft: false,
+  };
+  const ada = { id: 'ada', people: [person], listed: [row] };
+  term.write('course.yaml', COURSE);
+  const { code, text } = await term.gradebook(
+    ...['2A', '2B'].map((lab) => term.results(lab, [lab], [ada], 1)),
   );
-  expect(warnings).toEqual([
-    'Warning: lab 2A is due 2026-12-14 23:59 UTC, although course.yaml says 2026-11-30T23:59:00Z.',
-  ]);
+  expect([code, text]).toEqual([2, expect.stringContaining('the times of one worksheet')]);
 });
 
-it("without a policy, an upload after the course's due date is a doubt", async () => {
+it('nobody gets 0 before the due date', async () => {
   const term = new Term();
   const all = [
-    { id: 'ada', submitted: '2026-11-30T23:00:00' },
-    { id: 'bob', submitted: '2026-12-01T09:00:00' },
+    { id: 'ada', isLate: false },
+    { id: 'bob', unreadable: NOTHING },
   ];
-  const course = term.write('course.yaml', COURSE.replace(/^late:.*/m, ''));
-  const outcome = await term.gradebook(term.results('results', ['2A'], all, 1), '--course', course);
-  expect(warningsIn(outcome)).toEqual([expect.stringMatching(/without a late policy.*: bob\.$/)]);
+  term.write('course.yaml', COURSE.replaceAll('2026', '2999'));
+  const { table } = await term.gradebook(term.results('results', ['2A'], all, 1));
+  expect(table.map(({ counts }) => counts)).toEqual(['100', 'not graded']);
 });
 
 it('a submission whose folder is lost is a doubt', async () => {
   const term = new Term();
   const results = term.results('results', ['2A'], [{ id: 'ada' }], 1);
   term.write('results/grades.csv', 'submission,points,earned\r\nada,100,100\r\nbob,100,90\r\n');
-  expect(warningsIn(await term.gradebook(results))).toEqual([
-    expect.stringMatching(/in results.grades.csv, but have no results.*: bob\.$/),
-  ]);
+  expect(await term.gradebook(results)).toMatchObject({
+    code: 3,
+    table: [{ counts: '100' }, { counts: 'not graded' }],
+  });
 });
 
-it('a trial with one seed is a doubt', async () => {
-  const term = new Term();
-  const results = term.results('results', ['2A'], [{ id: 'ada' }], 1);
-  const file = `${results}/manifest.json`;
-  writeFileSync(file, readFileSync(file, 'utf8').replace('"seeds": null', '"seeds": 1'));
-  expect(warningsIn(await term.gradebook(results))).toEqual([expect.stringContaining('--seeds 1')]);
+describe('the term', () => {
+  /** Stores results that record their course, as `class grade` and `class regrade` do. */
+  async function grade(term: Term, out: string, submitted: string, replaces?: string) {
+    const path = term.results(out, ['2A'], [{ id: 'ada', submitted }], 1);
+    const from =
+      replaces === undefined ? undefined : await ResultsDirectory.open(term.at(replaces));
+    const links = await linksOf(path, { course: term.write('term/course.yaml', COURSE), from });
+    const file = `${path}/manifest.json`;
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...links }));
+    return path;
+  }
+
+  it('has the results that no other replaces, and none in an upload or in a moved folder', async () => {
+    const term = new Term();
+    const course = ['--course', term.at('term/course.yaml')];
+    const first = await grade(term, 'term/first', '2026-11-30 09:00');
+    const second = await grade(term, 'term/regrades/second', '2026-12-01 09:00', 'term/first');
+    await grade(term, 'term/uploads/eve', '2026-11-30 09:00');
+    term.write('term/uploads/ada/raft.ts', '');
+    for (const args of [course, [first, second]])
+      expect((await term.gradebook(...args)).table).toMatchObject([{ counts: '90' }]);
+
+    await grade(term, 'term/trial', '2026-11-30 09:00');
+    expect((await term.gradebook(...course)).text).toMatch(
+      /Both .*second and .*trial have results/,
+    );
+    term.write('term/old/.keep', '');
+    renameSync(term.at('term/trial'), term.at('term/old/trial'));
+    expect(await term.gradebook(...course)).toMatchObject({ code: 0 });
+  });
+
+  it('is found through results that lie elsewhere, and is missed aloud', async () => {
+    const term = new Term();
+    const results = await grade(term, 'elsewhere/results', '2026-12-01 09:00');
+    expect((await term.gradebook(results)).table).toMatchObject([{ counts: '90' }]);
+    renameSync(term.at('term'), term.at('moved'));
+    expect(await term.gradebook(results)).toMatchObject({
+      code: 2,
+      text: expect.stringContaining('--course <file>'),
+    });
+  });
 });
 
 /** Fills a worksheet in which Cat has handed in, and Dan has a grade that was entered by hand. */
@@ -120,17 +208,37 @@ it.each([
 ])("the account of %s has the worksheet's grade", async (name, line) => {
   const outcome = await withWorksheet(['2A'], ['Dan Dean'], '--student', name);
   expect(outcome.file).toContain(line);
-  expect(warningsIn(outcome)).toEqual([]);
+  expect(outcome.code).toBe(0);
 });
 
 it('a submission that only the worksheet knows is a doubt', async () => {
-  expect(warningsIn(await withWorksheet(['2A'], ['Cat Cole']))).toEqual([
-    expect.stringMatching(/has a submission time.*: Cat Cole\.$/),
-    expect.stringMatching(/0 points, because nothing was handed in.*: Cat Cole \(lab 2A\)\.$/),
-  ]);
+  const { code, text, file } = await withWorksheet(['2A'], ['Cat Cole']);
+  expect([code, file.includes('Cat')]).toEqual([3, false]);
+  expect(text).toMatch(/an upload that was not graded.*\n {2}Cat Cole, lab 2A/);
 });
 
-it('the results of two assignments in the worksheet of one are a doubt', async () => {
-  expect((await withWorksheet(['2A', '2B'], [])).text).toMatch(/^Warning: .*sum of lab 2A \+ 2B/m);
-  expect((await withWorksheet(['2A', '2B'], [], '--lab', '2A')).text).not.toContain('sum of');
+it('a worksheet gets only the labs of its assignment', async () => {
+  const term = new Term();
+  const folders = ['2A', '2B'].map((lab, at) =>
+    term.results(
+      lab,
+      [lab],
+      [{ id: 'cat', people: [{ name: 'Cat Cole', moodle: `${at}7` }], stalls: { '2B': 1 } }],
+      2,
+    ),
+  );
+  const sheet = [
+    '--worksheet',
+    term.write(
+      'sheet.csv',
+      'Identifier,Full name,Grade,Maximum grade\nParticipant 17,Cat Cole,,20',
+    ),
+  ];
+  expect((await term.gradebook(...folders, ...sheet)).table).toMatchObject([{ Grade: '10' }]);
+  expect((await term.gradebook(...folders, ...sheet, '--lab', '2A')).text).toContain(
+    'The worksheet is for lab 2B',
+  );
+  expect((await term.gradebook(...folders, '--to', 'moodle-feedback')).text).toContain(
+    'a zip is for one',
+  );
 });

@@ -42,6 +42,9 @@ const SESSION = {
 const participant = (assignment: number, student: number): string =>
   `${700 + 10 * assignment + student}`;
 
+const intoOf = ({ labs, extraCredit, title }: DrawnColumn): string =>
+  `${[...labs, ...extraCredit].join('+')}=${title}`;
+
 export function submissionsOf(drawn: DrawnTerm, assignment: number): readonly DrawnSubmission[] {
   const { groups, uploads = [] } = drawn.handIns[assignment] ?? {};
   return uploads.flatMap((upload, number) => {
@@ -103,18 +106,15 @@ export class StoredTerm {
   /** The options that name the columns and their points. */
   columnOptions(hasStatedPoints: boolean): string[] {
     const { columns, isInto, scale } = this.drawn;
-    const into = columns.map(
-      (one) => `${[...one.labs, ...one.extraCredit].join('+')}=${one.title}`,
-    );
     const isKnown = hasStatedPoints || (scale === 'course' && !isInto);
     return [
-      ...(isInto ? ['--into', ...into] : []),
+      ...(isInto ? ['--into', ...columns.map(intoOf)] : []),
       ...(scale === '--out-of' || !isKnown ? ['--out-of', '20'] : []),
     ];
   }
 
-  /** Writes the export of a platform, and returns the options that fill it. */
-  exportOptions(platform: PlatformName): string[] {
+  /** Writes the export of a platform, and returns the options that fill all its columns, or only one. */
+  exportOptions(platform: PlatformName, only?: DrawnColumn): string[] {
     const { columns, excused } = this.drawn;
     const headings = columns.map((column, at) => {
       const [{ title }, points] = [column, this.pointsOf(column)];
@@ -137,6 +137,8 @@ export class StoredTerm {
     ]);
     const lines = [head, ...(isCanvas ? [possible] : []), ...rows].map((cells) => cells.join(','));
     const file = this.files.write('export.csv', lines.join('\n'));
+    if (only !== undefined)
+      return ['--export', file, '--into', intoOf(only), '--out-of', `${this.pointsOf(only)}`];
     return ['--export', file, ...this.columnOptions(platform !== 'moodle')];
   }
 
@@ -244,7 +246,8 @@ export class StoredTerm {
       return [id, { weight: weights[at], due: this.#dueDateOf(id), ...(isRescored && changes) }];
     });
     const course = {
-      version: 2,
+      version: 3,
+      aboveMaximum: this.drawn.aboveMaximum,
       labs: Object.fromEntries(labs),
       ...(safetyCap?.isInCourse && { safetyCap: safetyCap.percent }),
       ...(late?.isInCourse && { late: this.#policy() }),
@@ -273,15 +276,22 @@ export class StoredTerm {
       options.push('--late', this.files.write('policy.json', policy));
     }
     if (!late.isListed) return options;
-    const lists = assignments.map((_, assignment) => {
+    const lists = assignments.map(([lab], assignment) => {
       const rows = submissionsOf(this.drawn, assignment).map(({ members: [first = 0], upload }) => {
         const time = this.#timeOf(assignment, upload.last.daysLate);
         return `${PEOPLE[first]?.login},${time.replace(/(\d+)-(\d+)-(\d+)/, '$3/$2/$1')}`;
       });
       const text = ['Qui,Déposé', ...rows].join('\n');
-      return this.files.write(`times-${assignment}.csv`, Buffer.from(text, 'latin1'));
+      return this.files.write(`times-${lab}.csv`, Buffer.from(text, 'latin1'));
     });
     const reading = ['--columns', 'login=Qui', 'submitted=Déposé', '--date-order', 'dmy'];
-    return [...options, '--submitted', ...lists, ...reading, '--encoding', 'windows-1252'];
+    return [
+      ...options,
+      '--submitted',
+      ...lists.toReversed(),
+      ...reading,
+      '--encoding',
+      'windows-1252',
+    ];
   }
 }

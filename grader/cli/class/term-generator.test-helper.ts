@@ -119,6 +119,7 @@ export const terms = fc.noBias(
     corrections: fc.array(corrections, { maxLength: 3 }),
     areCorrectionsInCourse: fc.boolean(),
     columns: fc.constantFrom(...COLUMNS),
+    aboveMaximum: fc.constantFrom('allow', 'cap'),
     isInto: sometimes,
     /** The source of the columns' points. */
     scale: fc.constantFrom('course', 'export', '--out-of'),

@@ -10,7 +10,6 @@ import { StoredTerm, submissionsOf } from './stored-term.test-helper.ts';
 import { PEOPLE } from './term.test-helper.ts';
 import {
   correctionPoints,
-  type DrawnColumn,
   type DrawnTerm,
   LABS,
   SCENARIOS,
@@ -38,17 +37,21 @@ const labSelectsColumns = fc.asyncProperty(
     const column = pick(drawn.columns, at);
     const labs = [...new Set([...column.labs, ...further])];
     const selected = drawn.columns.filter((one) => one.labs.every((id) => labs.includes(id)));
-    const cellsOf = (rows: readonly GradebookRow[], columns: readonly DrawnColumn[]) =>
-      rows.map((row) => columns.map((one) => cellOf(row, one)));
-
-    const withoutExport = ['--to', pick(['canvas', 'moodle'], at), ...term.columnOptions(false)];
-    const withExport = ['--to', drawn.platform, ...term.exportOptions(drawn.platform)];
-    for (const options of [withoutExport, withExport]) {
-      const whole = await rowsOf(term, ...options);
-      const part = await rowsOf(term, ...options, '--lab', ...labs);
-      expect(cellsOf(part, selected)).toEqual(cellsOf(whole, selected));
-      const others = drawn.columns.filter((one) => !selected.includes(one));
-      expect(cellsOf(part, others).flat().filter(Boolean)).toEqual([]);
+    const alone = await importOf(term, drawn.platform);
+    const options = ['--to', drawn.platform, ...term.exportOptions(drawn.platform)];
+    for (const [rows, columns] of [
+      [await rowsOf(term, ...options), drawn.columns],
+      [await rowsOf(term, ...options, '--lab', ...labs), selected],
+    ] as const) {
+      for (const [student, row] of rows.entries()) {
+        const cells = drawn.columns.map((one) =>
+          columns.includes(one) ? cellOf(alone[student], one) : '',
+        );
+        const written = drawn.columns.map((one) => cellOf(row, one));
+        // A row is left out only if one of its cells has no grade.
+        const isWhole = columns.every((one) => cellOf(alone[student], one) !== '');
+        if (isWhole || written.some(Boolean)) expect(written).toEqual(cells);
+      }
     }
 
     const [table, partOfTable] = [await rowsOf(term), await rowsOf(term, '--lab', ...labs)];
@@ -56,13 +59,9 @@ const labSelectsColumns = fc.asyncProperty(
       rows.map((row) => labs.map((id) => row[id] ?? ''));
     expect(pointsOf(partOfTable)).toEqual(pointsOf(table));
 
-    // A worksheet is one column, and takes no more than its maximum.
-    const worksheet = await worksheetOf(term, column);
-    const inColumn = await rowsOf(term, ...withoutExport);
-    for (const [student, { Grade: grade }] of worksheet.entries()) {
-      if (!grade) continue;
-      const expected = Math.min(Number(cellOf(inColumn[student], column)), term.pointsOf(column));
-      expect(Number(grade)).toBe(expected);
+    // A worksheet is one column. It has no exemptions.
+    for (const [student, { Grade: grade }] of (await worksheetOf(term, column)).entries()) {
+      if (grade && student !== drawn.excused) expect(grade).toBe(cellOf(alone[student], column));
     }
   },
 );
@@ -100,6 +99,8 @@ const extraCreditLowersNothing = fc.asyncProperty(terms, picks, async (drawn, at
     if (hasRival && drawn.late?.budgetDays) continue;
     for (const [student, { login }] of PEOPLE.entries()) {
       const [without, withIt] = [cellOf(before[student], column), cellOf(after[student], column)];
+      // Extra credit in doubt holds back the cell.
+      if (withIt === '') continue;
       expect(Number(withIt), `${login} in ${column.title}`).toBeGreaterThanOrEqual(Number(without));
     }
   }

@@ -14,6 +14,7 @@ const OTHER_DATES = 'it only changes how a time is read, which times.test.ts che
 /** The options of `class gradebook` that the generator need not draw, each with its reason. */
 const OPTIONS_NOT_DRAWN = {
   '--out': 'every command of the laws has it',
+  '--replace': 'the laws of doubts take it from the advice of the command',
   '--lab': 'its law draws the labs',
   '--student': IN_FEEDBACK_LAW,
   '--to canvas-feedback': IN_FEEDBACK_LAW,

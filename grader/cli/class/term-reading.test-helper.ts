@@ -8,13 +8,13 @@ import type { DrawnColumn, DrawnTerm, PlatformName } from './term-generator.test
 
 export type GradebookRow = Readonly<Record<string, string | undefined>>;
 
-/** Runs a command that must succeed, and returns a row of its file for each student. */
+/** Runs a command that must write its file, and returns a row of its file for each student. */
 export async function rowsOf(
   term: StoredTerm,
   ...options: readonly string[]
 ): Promise<readonly GradebookRow[]> {
   const { code, text, file } = await term.gradebook(...options);
-  expect(code, text).toBe(0);
+  expect([0, 3], text).toContain(code);
   const { data } = papa.parse<GradebookRow>(file, {
     header: true,
     delimiter: ',',
@@ -32,8 +32,17 @@ export function cellOf(row: GradebookRow | undefined, { title }: DrawnColumn): s
   return cell === '-' || cell === 'EX' ? '' : cell;
 }
 
-export function importOf(term: StoredTerm, platform: PlatformName, ...options: readonly string[]) {
-  return rowsOf(term, '--to', platform, ...term.exportOptions(platform), ...options);
+/** Imports each column by itself, so that no row is left out for a doubt in another. */
+export async function importOf(
+  term: StoredTerm,
+  platform: PlatformName,
+): Promise<readonly GradebookRow[]> {
+  const rows: GradebookRow[] = PEOPLE.map(() => ({}));
+  for (const column of term.drawn.columns) {
+    const part = await rowsOf(term, '--to', platform, ...term.exportOptions(platform, column));
+    for (const [at, row] of part.entries()) rows[at] = { ...rows[at], ...row };
+  }
+  return rows;
 }
 
 export const labsOf = ({ labs, extraCredit }: DrawnColumn): readonly string[] => [

@@ -43,7 +43,6 @@ export async function findCourse(named: string | undefined): Promise<Course | nu
     ? ' Private scenarios of your instructor have the remaining points.'
     : '';
   console.error(plainly(`Using ${file}: ${counting}.${rest}`));
-  for (const line of course.warnings ?? []) console.error(plainly(line));
   return course;
 }
 
@@ -153,7 +152,7 @@ export function courseFileFrom(folder: string, applied: AppliedCourse | null): s
  * Refuses a course file that was found beside a Raft and has private scenarios. The grader runs these as trusted code,
  * and the file may be part of a student's submission. The kit's own folder is exempt.
  */
-function refuseHandedInCode({ file, labs: counting }: Course): void {
+export function refuseHandedInCode({ file, labs: counting }: Course): void {
   const folder = resolve(dirname(file));
   const hasRaft = [folder, join(folder, 'skeleton')].some(languageIn);
   const [first] = counting.flatMap(({ privateFiles }) => privateFiles);

@@ -2,7 +2,7 @@
 
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { AUDIENCES } from '../../class/formats/audience.ts';
-import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
+import { formatsOfOne } from '../../class/formats/index.ts';
 import { SKELETON_LANGUAGES } from '../../grade/course/course.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
 import type { SeedChoice } from '../../run/seeds.ts';
@@ -87,7 +87,7 @@ export const readsOption = () =>
   ).choices(['log', 'majority', 'memory']);
 
 export const formatOption = (about: string) =>
-  new Option('--to <format>', about).choices([...formatsOfOne.keys(), ...formatsOfMany.keys()]);
+  new Option('--to <format>', about).choices([...formatsOfOne.keys()]);
 
 export const audienceOption = () =>
   new Option(

@@ -22,8 +22,8 @@ export interface Course {
   readonly columns: readonly CourseColumn[];
   /** The path of the list of corrections. */
   readonly corrections?: string;
-  /** Lines about valid values that the instructor may have meant differently. */
-  readonly warnings?: readonly string[];
+  /** The treatment of a grade above the points of its column. Absent if the course does not say. */
+  readonly aboveMaximum?: 'cap' | 'allow';
 }
 
 export interface CourseLab {

@@ -24,7 +24,7 @@ export function exampleCourse(known: readonly Lab[]): string {
 # Your course. raft-lab reads this file when you run it in this folder, or with --course.
 # To use a setting, remove the "# " before it. docs/teachers/course-file.md explains each one.
 # Keep this file to yourself: "raft-lab kit students" hands out its public part.
-version: 2
+version: 3
 
 ## The language of the Raft in the students' folder. With [typescript, go], each student chooses.
 # language: go
@@ -73,7 +73,10 @@ ${[...rest, ...optional].join('')}
 #     labs: [${[first, ...others.slice(0, 1)].join(', ')}]
 #     extraCredit: [${others.at(-1)}]
 
-## Points that you add or subtract by hand: a list with the columns student, lab, points and reason.
+## A grade above the points of its column: cap it, or allow it if your platform takes it.
+# aboveMaximum: cap
+
+## Points that you add, subtract or set by hand: a list with the columns student, lab, points and reason.
 # corrections: corrections.csv
 `;
 }

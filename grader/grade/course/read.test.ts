@@ -13,7 +13,7 @@ const in2A = (lines: string): string => `version: 1\nlabs:\n  2A:\n    ${lines}\
 
 const EXAMPLE = exampleCourse(labs);
 /** The example with all its settings in use. */
-const EDITED = EXAMPLE.slice(EXAMPLE.indexOf('version: 2'))
+const EDITED = EXAMPLE.slice(EXAMPLE.indexOf('version: 3'))
   .replace(/^# The labs.*/m, '')
   .replace(/^( *)# /gm, '$1');
 
@@ -108,7 +108,7 @@ describe('a course file', () => {
       'lab 2E is extra credit',
     ],
     ['version: 2\ngradebook:\n- { column: A, extraCredit: 2F }', 3, 'not one of the labs'],
-    ['version: 3\nnews: 1', 1, 'only course files with "version: 1"'],
+    ['version: 4\nnews: 1', 1, 'only course files of the versions 1 to 3'],
     ['version: 1\nsafety_cap: 50', 2, 'Did you mean "safetyCap"?'],
     ['version: 1\nsafetyCap: 70%', 2, 'must be a number such as 2 or 0.5, not "70%"'],
     ['version: 1\nsafetyCap: 101', 2, 'must be at most 100'],
@@ -167,14 +167,13 @@ describe('a course file', () => {
   });
 });
 
-it('reads 20.000 as YAML and version 0.4.0 do, with a warning', () => {
-  const late = 'late: { percentPerDay: 10, graceMinutes: 1.440 }';
-  expect(read(`version: 1\ngradebook: [{ column: P, points: 20.000 }]\n${late}`)).toMatchObject({
-    columns: [{ points: 20 }],
-    late: { graceMinutes: 1.44 },
-    warnings: [
-      'course.yaml:2: "20.000" counts as 20. If you mean 20000, write that.',
-      'course.yaml:3: "1.440" counts as 1.44. If you mean 1440, write that.',
-    ],
-  });
+it.each(['1.000', '20.000'])('refuses %s points, which can be thousands', (points) => {
+  expect(() => read(`version: 1\ngradebook: [{ column: Raft, points: ${points} }]`)).toThrow(
+    `course.yaml:2: "${points}" can mean ${points.replace('.', '')} or ${Number(points)}.`,
+  );
+});
+
+it('has a rule for grades above the maximum', () => {
+  expect(read('version: 3\naboveMaximum: cap').aboveMaximum).toBe('cap');
+  expect(() => read('version: 3\naboveMaximum: yes')).toThrow('must be cap or allow, not "yes"');
 });

@@ -55,7 +55,7 @@ export function parseCourse(content: FileContent, file: string, known: readonly 
     ...(corrections && {
       corrections: isAbsolute(corrections) ? corrections : join(dirname(file), corrections),
     }),
-    warnings: source.warnings,
+    ...(written.aboveMaximum && { aboveMaximum: written.aboveMaximum }),
   };
 }
 

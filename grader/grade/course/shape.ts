@@ -28,6 +28,7 @@ export interface WrittenCourse {
   readonly safetyCap?: number;
   readonly late?: (Partial<CourseLatePolicy> & Pick<CourseLatePolicy, 'percentPerDay'>) | null;
   readonly corrections?: string;
+  readonly aboveMaximum?: 'cap' | 'allow';
   readonly gradebook?:
     | readonly {
         readonly column: string;
@@ -64,14 +65,11 @@ export function checkShape(source: CourseSource): WrittenCourse {
   if (!isRecord(data) || !('version' in data)) {
     source.refuse([], 'the line "version: 1" is missing. For an example: npx raft-lab course init');
   }
-  // Version 2 only adds keys, so they also work in a file that still says 1.
+  // Each version only adds keys, so they also work in a file that still says 1.
   if (!schema.properties.version.enum.includes(Number(data['version']))) {
-    source.refuse(
-      ['version'],
-      'this kit reads only course files with "version: 1" or "version: 2".',
-    );
+    source.refuse(['version'], 'this kit reads only course files of the versions 1 to 3.');
   }
-  warnOfThousands(source, data, []);
+  refuseThousands(source, data, []);
   // Ajv compiles a schema only once.
   const fits = ajv.compile<WrittenCourse>(schema);
   if (fits(data)) return data;
@@ -109,19 +107,19 @@ function refuseShape(source: CourseSource, error: ErrorObject): never {
 const LIKE_THOUSANDS = /^[1-9]\d?\.\d\d0$/;
 
 /**
- * Warns of a number such as `1.000`. In some countries it means a thousand, but YAML reads it as 1. Only `points` and
+ * Refuses a number such as `1.000`. In some countries it means a thousand, but YAML reads it as 1. Only `points` and
  * `graceMinutes` can be that large.
  */
-function warnOfThousands(source: CourseSource, value: unknown, path: KeyPath): void {
+function refuseThousands(source: CourseSource, value: unknown, path: KeyPath): void {
   if (typeof value === 'object') {
     for (const [key, one] of Object.entries(value ?? {}))
-      warnOfThousands(source, one, [...path, key]);
+      refuseThousands(source, one, [...path, key]);
     return;
   }
   const canBeLarge = path.at(-1) === 'points' || path.at(-1) === 'graceMinutes';
   if (canBeLarge && LIKE_THOUSANDS.test(`${value}`)) {
     const meant = `${value}`.replace('.', '');
-    source.warn(path, `"${value}" counts as ${Number(value)}. If you mean ${meant}, write that.`);
+    source.refuse(path, `"${value}" can mean ${meant} or ${Number(value)}. Write one of these.`);
   }
 }
 
@@ -146,6 +144,8 @@ function describeError({ keyword, params, data, message }: ErrorObject): string 
       const [firstType] = [type].flat();
       return `must be ${TYPES[firstType]}${found}`;
     }
+    case 'enum':
+      return `must be ${params['allowedValues'].join(' or ')}${found}`;
     case 'required':
       return `needs the key "${missingProperty}"`;
     case 'minimum':

@@ -37,7 +37,6 @@ export class CourseSource {
    * without a value gets the empty string.
    */
   readonly data: unknown;
-  readonly warnings: string[] = [];
   readonly #lines = new LineCounter();
   readonly #document: Document;
 
@@ -78,10 +77,6 @@ export class CourseSource {
     }
     const offset = isNode(nearest) ? nearest.range?.[0] : undefined;
     return this.#placeAt(offset ?? 0);
-  }
-
-  warn(path: KeyPath, doubt: string): void {
-    this.warnings.push(`${this.placeOf(path)}: ${doubt}`);
   }
 
   refuse(path: KeyPath, cause: string): never {

@@ -1,5 +1,5 @@
 /** Each format of the releases since 0.4.0 opens whole. `stored-data.system.test.ts` has the tests that all releases share. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
@@ -110,8 +110,13 @@ describe.each([
 
     it('gives the same gradebook', async () => {
       const args = ['--course', file, '--submitted', at('times.csv'), '--out', at('now.csv')];
-      expect((await raftLab('class', 'gradebook', at('course/results'), ...args)).code).toBe(0);
-      expect(text('now.csv')).toBe(text('course/gradebook.csv'));
+      expect((await raftLab('class', 'gradebook', at('course/results'), ...args)).code).toBe(3);
+      // The upload of cy has no Raft. Its 0 had a warning, and is now a doubt.
+      const doubted = text('course/gradebook.csv').replace(
+        /^cy,.*,([\d.]+),0\r$/m,
+        'cy,,,,not graded,$1,not graded\r',
+      );
+      expect(text('now.csv')).toBe(doubted);
     });
   });
 
@@ -185,7 +190,14 @@ describe('the new formats of release 0.14.0', () => {
   });
 
   it('that course file gives the same import for Moodle', async () => {
-    const table = await writeGradebook('--export', at('moodle.csv'));
+    // Ada's extra credit exceeds the column, of which that release warned.
+    writeFileSync(at('allowing.yaml'), `${text('course.yaml')}\naboveMaximum: allow`);
+    const table = await writeGradebook(
+      '--export',
+      at('moodle.csv'),
+      '--course',
+      at('allowing.yaml'),
+    );
     expect(table.toString()).toBe(text('moodle-import.csv'));
   });
 

@@ -195,7 +195,7 @@ describe('lab 2F of 0.6.0, which has gained scenarios since', () => {
     writeFileSync(at('own.yaml'), `version: 1\nlabs: { ${labs} }`);
     const args = ['--course', at('own.yaml'), '--out', at('own.csv')];
     const printed = await raftLab('class', 'gradebook', at('2F'), ...results, ...args);
-    return { ...printed, row: printed.code === 0 ? text(at('own.csv')).split(/\r?\n/)[1] : null };
+    return { ...printed, row: printed.code !== 2 ? text(at('own.csv')).split(/\r?\n/)[1] : null };
   };
 
   it.each([

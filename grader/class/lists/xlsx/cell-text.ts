@@ -35,6 +35,9 @@ export function cellText(
   const isPlaceholder = isUncalculated && value === '0';
   if (hasFormula && (isMissing || isPlaceholder)) return UNCALCULATED;
   if (isMissing) return '';
+  // A spreadsheet takes the correction `=80` for a formula. Its value would add 80 points, and not set them.
+  const formula = below(cell, 'f')[0]?.text.trim() ?? '';
+  if (/^\d{1,3}(\.\d+)?$/.test(formula)) return `=${formula}`;
   if (type === 's') return strings[Number(value)] ?? refuse('refers to a text that is missing');
   if (type === 'b') return /^(1|true)$/i.test(value) ? 'TRUE' : 'FALSE';
   // `2026-11-30T22:15:00Z` becomes `2026-11-30 22:15:00`. A time of day without a date is stored on the calendar's day

@@ -6,10 +6,19 @@ import { NOTHING } from '../intake/open-submission.ts';
 import { classListOf } from '../lists/class-list.ts';
 import { readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';
-import { accountsFor } from './accounts.test-helper.ts';
-import { type FillOptions, fillExport } from './fill.ts';
-import { withOwnColumns } from './own-columns.ts';
-import { Remarks } from './remarks.ts';
+import { accountsFor, gradingFor } from './accounts.test-helper.ts';
+import { Facts } from './facts.ts';
+import { readExportSheet, writeImport } from './fill-export.ts';
+import { linesOf } from './lines.ts';
+import { describeDoubts, stateColumns, waitingCells } from './reasons.ts';
+import type { TargetChoice } from './targets.ts';
+
+interface FillOptions extends TargetChoice {
+  readonly to: string;
+  /** The submissions of a second grading. */
+  readonly second: readonly StoredSubmission[];
+  readonly replace: readonly string[];
+}
 
 /** A student with these points, of 100, in labs 2A and 2B. `null` if nothing was handed in. */
 function student(person: Person, ...points: readonly (number | null)[]): StoredSubmission {
@@ -21,18 +30,32 @@ function student(person: Person, ...points: readonly (number | null)[]): StoredS
 }
 
 function fill(all: readonly StoredSubmission[], text: string, options: Partial<FillOptions> = {}) {
-  const lines: string[] = [];
   const list = classListOf(readTable(Buffer.from(text), 'export.csv'));
-  const remarks = new Remarks((line) => void lines.push(line));
-  const file = fillExport(accountsFor([all]), list, {
+  const [facts, both] = [new Facts(), options.second ? [all, options.second] : [all]];
+  const gradings = both.map(gradingFor);
+  const choice = {
     wanted: [],
     outOf: null,
-    to: undefined,
-    remarks,
+    selected: gradings.flatMap(({ labs }) => labs),
     ...options,
-  });
-  lines.push(...remarks.notes(), ...remarks.warnings());
-  return { file: file.replaceAll('\r\n', '\n').trimEnd(), lines };
+  };
+  const sheet = readExportSheet(list, choice, options.to);
+  const rules = {
+    gradings,
+    excess: 'allow',
+    replaced: new Set(options.replace),
+  } as const;
+  const { document, lines } = writeImport(
+    sheet,
+    linesOf(accountsFor(both), sheet, { rules, facts }),
+    facts,
+  );
+  stateColumns(lines, facts);
+  return {
+    file: document.replaceAll('\r\n', '\n').trimEnd(),
+    facts: facts.lines(),
+    doubts: describeDoubts(waitingCells(lines), ({ id }) => id).join('\n'),
+  };
 }
 
 const into = (column: string, ...labs: readonly string[]) => ({ column, labs, points: null });
@@ -80,9 +103,9 @@ Lovelace\tal\tYes\t\tNeeds Grading`;
       ['Lovelace', 'Ada', 'al', '', '2026-11-30 22:15:00', 'Yes', 'Needs Grading(15.00)'],
     ];
     const text = rows.map((cells) => cells.map((cell) => `"${cell}"`).join(delimiter)).join('\n');
-    const { file, lines } = fill([ada], text);
+    const { file } = fill([ada], text, { replace: ['al'] });
     expect(file).toBe(`Last Name,First Name,Username,${column}\nLovelace,Ada,al,12.5`);
-    expect(lines.join()).toContain('the import lowers grades');
+    expect(fill([ada], text).doubts).toContain('15.00 there, 12.5 here');
   });
 
   it('Brightspace', () => {
@@ -90,20 +113,6 @@ Lovelace\tal\tYes\t\tNeeds Grading`;
     const text = `OrgDefinedId,Username,Email,${column},End-of-Line Indicator\n#001,#al,,,#`;
     expect(fill([ada], text).file).toBe(
       `OrgDefinedId,Username,${column},End-of-Line Indicator\n#001,#al,12.5,#`,
-    );
-  });
-
-  it('a course, without an export', () => {
-    const wanted = [{ ...into('98', '2A'), points: 20 }, into('Later', '2D')];
-    expect(
-      withOwnColumns(
-        accountsFor([[ada]]),
-        'canvas',
-        { wanted, outOf: null },
-        new Remarks(() => {}),
-      ),
-    ).toBe(
-      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (98)\r\nPoints Possible,,,,,20\r\nal,,,al,,12.5\r\n',
     );
   });
 });
@@ -116,23 +125,51 @@ describe('an import', () => {
       student({ login: 'cq' }, 50),
       student({ login: 'eve' }, 1),
     ];
-    const { file, lines } = fill(all, CANVAS);
+    const { file, facts, doubts } = fill(all, CANVAS);
     expect(file).toBe(fill([ada], CANVAS).file);
-    expect(lines).toEqual([
-      '"Raft lab 2A" gets 1 grade for lab 2A, out of 20 points.',
-      'Kept in "Raft lab 2A": Li, Bo (bl) 15.00, Quist, Cleo (cq) EX.',
-      'Without a grade in "Raft lab 2A": Li, Bo (bl2).',
-      'Warning: graded, but without a certain row in the export; enter these by hand: eve.',
-    ]);
+    expect(doubts).toBe('');
+    expect(facts).toEqual(
+      [
+        '"Raft lab 2A" gets 1 grade for lab 2A, out of 20 points.',
+        'Kept in "Raft lab 2A": Li, Bo (bl) 15.00, Quist, Cleo (cq) EX.',
+        'Without results for "Raft lab 2A": Li, Bo (bl2).',
+      ].toSpliced(0, 0, 'Graded, but not in export.csv: eve.'),
+    );
   });
 
-  it('names the grades that it replaces, and gives 0 for a missing submission', () => {
-    const { file, lines } = fill(
-      [student({ login: 'bl' }, 100), student({ login: 'al' }, null)],
-      CANVAS,
-    );
-    expect(file).toContain('al,A,0\n');
-    expect(lines).toContain('Replaced in "Raft lab 2A": Li, Bo (bl) 15.00 → 20.');
+  it('replaces an entry only on request, and gives 0 for a missing submission', () => {
+    const all = [student({ login: 'bl' }, 100), student({ login: 'al' }, null)];
+    const { file, doubts } = fill(all, CANVAS);
+    expect(file).toMatch(/,20\n.*al,A,0$/);
+    expect(doubts).toMatch(/15.00 there, 20 here; keep it with 2A,=75\n.* --replace bl$/m);
+    expect(fill(all, CANVAS, { replace: ['bl'] }).file).toMatch(/al,A,0\n.*bl,A,20$/);
+  });
+
+  it('gives no 0 for an attempt that Blackboard has, and the results lack', () => {
+    const text = 'Username,Lab 2A [Total Pts: 20 Score] |8\nal,\nbl,Needs Grading';
+    const { file, doubts } = fill([ada, student({ login: 'bl' }, null)], text);
+    expect(file).not.toContain('bl');
+    expect(doubts).toContain('an upload that the results lack');
+  });
+
+  it("gives nobody the points of an upload with a part of their name, or another's number", () => {
+    const all = [
+      ada,
+      { ...student({}, 100), id: 'Bo Jones' },
+      student({ login: 'bl2', student: 'S9' }, 9),
+    ];
+    const { file, doubts } = fill(all, CANVAS.replace(',bl,A,8,15.00', ',bo,A,8,'));
+    expect(file).toBe(fill([ada], CANVAS).file);
+    expect(doubts).toMatch(/no certain row.*the upload Bo Jones.*the upload bl2/s);
+  });
+
+  it('tells two columns of one name apart by their places', () => {
+    const text = MOODLE.replace('(Percentage)', '(Real)').replace('-,-', '3,-');
+    const choose = (column: string) =>
+      fill([ada], text, { outOf: 20, wanted: [into(column, '2A')] });
+    expect(() => choose('Lab 2A')).toThrow('name one as "#6" or "#7"');
+    expect(choose('#6').doubts).toContain('3 there');
+    expect(choose('#7').file).toContain(',12.5,');
   });
 
   it('gives namesakes neither a guessed grade nor a 0', () => {
@@ -140,11 +177,16 @@ describe('an import', () => {
     expect(fill(all, CANVAS).file).toBe(fill([ada], CANVAS).file);
   });
 
-  it('adds up labs, and keeps the cell of a lab that a student has no results for', () => {
-    const all = [student({ login: 'al' }, 100, 50), student({ login: 'bl' }, 50)];
-    expect(fill(all, CANVAS, { wanted: [into('98')] }).file).toMatch(/al,A,15\n.*bl,A,5$/);
+  it('adds up labs, and leaves out unchanged columns, and each row with an empty cell', () => {
+    const all = [student({ login: 'al' }, 100, 90), student({ login: 'bl2' }, 50, 50)];
+    expect(fill(all, CANVAS, { wanted: [into('98', '2A', '2B')] }).file).toMatch(
+      /al,A,19\n.*bl2,A,10$/,
+    );
     const wanted = [into('raft lab 2a', '2A'), into('Quiz', '2B')];
-    expect(fill(all, CANVAS, { wanted }).file).toMatch(/al,A,20,5\n.*bl,A,10,8$/);
+    expect(fill(all, CANVAS, { wanted }).file).toMatch(/\(98\)\n.*\n.*al,A,20\n.*bl2,A,10$/);
+    const { file, doubts } = fill(all, CANVAS.replace('al,A,9', 'al,A,'), { wanted });
+    expect(file).toMatch(/,20,10\n.*al,A,20,9$/);
+    expect(doubts).toMatch(/\(bl2\), lab 2A\nImport this column by itself: add --lab 2A$/m);
   });
 
   it.each<readonly [string, Partial<FillOptions>, string]>([
@@ -155,8 +197,8 @@ describe('an import', () => {
     ],
     [CANVAS.replace('Quiz', 'Quiz 2A'), {}, 'cannot tell the column for lab 2A'],
     [CANVAS.replace('lab 2A', 'labs 2A and 2B'), {}, 'cannot tell the column for lab 2A'],
-    [CANVAS, { wanted: [into('Current Score')] }, 'has no column "Current Score" for points'],
-    [CANVAS, { wanted: [into('98', '2A', '2B')] }, 'needs lab 2B'],
+    [CANVAS, { wanted: [into('Current Score', '2A')] }, 'has no column "Current Score" for points'],
+    [CANVAS, { wanted: [into('98', '2A', '2B')] }, 'needs lab 2A + 2B'],
     [CANVAS, { outOf: 100 }, 'has 20 points in export.csv, not 100'],
     [CANVAS, { to: 'moodle' }, 'use --to canvas'],
     [CANVAS.replace(',al,', ',zz,'), {}, 'nobody in export.csv has results'],
@@ -204,44 +246,40 @@ describe('the points of a column', () => {
 describe('an earlier entry', () => {
   const withMark = (mark: string): string => CANVAS.replace('al,A,9,', `al,A,9,"${mark}"`);
 
-  it.each(['B+', 'absent', '85%', 'TBD', '1,000'])(
-    '%s may be better, and gets a warning',
-    (mark) => {
-      expect(fill([ada], withMark(mark)).lines.at(-1)).toMatch(
-        new RegExp(
-          `^Warning: .*"Raft lab 2A".*: Lovelace, Ada \\(al\\) ${mark.replace('+', '.')} → 12.5.$`,
-        ),
-      );
-    },
-  );
-
-  it('a lower grade is only noted', () => {
-    const { lines } = fill([ada], withMark('12'));
-    expect(lines).toContain('Replaced in "Raft lab 2A": Lovelace, Ada (al) 12 → 12.5.');
-    expect(lines.join()).not.toContain('Warning');
+  it.each(['B+', 'absent', '85%', 'TBD', '1,000', '12', '0'])('%s is a doubt', (mark) => {
+    const { file, doubts } = fill([ada], withMark(mark));
+    expect(file).not.toContain('Lovelace');
+    expect(doubts).toContain(`Lovelace, Ada (al), lab 2A: ${mark} there, 12.5 here`);
   });
 
-  it.each(['-', '12,50', 'Needs Grading', 'Needs Marking', 'Ready to Post(12.50)'])(
-    '%s is not another grade',
-    (mark) => {
-      expect(fill([ada], withMark(mark)).lines.join()).not.toMatch(/Replaced|Warning/);
-    },
-  );
+  it.each(['-', 'Needs Grading', 'Needs Marking'])('%s is none', (mark) => {
+    expect(fill([ada], withMark(mark)).file).toMatch(/al,A,12.5$/);
+  });
+
+  it.each(['12,50', 'Ready to Post(12.50)'])('%s is equal, and stays', (mark) => {
+    expect(fill([ada], withMark(mark))).toMatchObject({
+      file: expect.not.stringContaining('Lovelace'),
+      doubts: '',
+    });
+  });
 
   it.each(['N/A', 'EX', 'entschuldigt'])('%s stays', (mark) => {
-    const { file, lines } = fill([ada], withMark(mark));
+    const { file, facts } = fill([ada], withMark(mark), { replace: ['al'] });
     expect(file).not.toContain('Lovelace');
-    expect(lines[1]).toContain(`Kept in "Raft lab 2A": Lovelace, Ada (al) ${mark}`);
+    expect(facts[1]).toContain(`Kept in "Raft lab 2A": Lovelace, Ada (al) ${mark}`);
   });
 
   it('keeps its value beside a new grade', () => {
-    const all = [student({ login: 'al' }, 50), student({ login: 'bl' }, 50, 50)];
+    const all = [student({ login: 'al' }, 50), student({ login: 'bl2' }, 50)];
+    const { results, ...other } = student({ login: 'bl2' }, 0, 50);
+    const second = [{ ...other, results: { ...results, labs: results.labs.slice(1) } }];
     const wanted = [into('Quiz', '2A'), into('98', '2B')];
-    expect(fill(all, withMark('1,000'), { wanted }).file).toContain('al,A,5,1000\n');
-    expect(fill(all, withMark('N/A'), { wanted }).file).toContain('al,A,5,N/A\n');
-    expect(() => fill(all, withMark('1,000').replaceAll('.00,', ','), { wanted })).toThrow(
-      'export.csv, line 4, column 7: "1,000" can mean 1000 or 1',
-    );
+    const options = { wanted, second, replace: ['al', 'bl2'] };
+    expect(fill(all, withMark('1,000'), options).file).toContain('al,A,5,1000\n');
+    expect(fill(all, withMark('N/A'), options).file).toContain('al,A,5,N/A\n');
+    const ambiguous = fill(all, withMark('1,000').replaceAll('.00,', ','), options);
+    expect(ambiguous.file).not.toContain('Lovelace');
+    expect(ambiguous.doubts).toContain('add --lab 2A');
   });
 });
 
@@ -259,7 +297,7 @@ describe('the time of a Moodle export', () => {
     expect(() => filled(MOODLE.replace('1790000000', '1.79E+09'))).toThrow(
       'line 2, column 9: "1.79E+09" is not the exact time of the export',
     );
-    expect(filled(MOODLE.replace(/,[^,\n]*$/gm, '')).lines.at(-1)).toContain(
+    expect(filled(MOODLE.replace(/,[^,\n]*$/gm, '')).facts[0]).toContain(
       'has no column "Last downloaded from this course"',
     );
   });

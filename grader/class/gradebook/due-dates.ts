@@ -1,0 +1,165 @@
+/** The due date of each lab, and that of each student after an extension. */
+import type { Course } from '../../grade/course/course.ts';
+import { offsetIn } from '../../grade/course/zones.ts';
+import { counted } from '../../run/report/words.ts';
+import { ClassError } from '../class-error.ts';
+import { printable } from '../intake/unreadable.ts';
+import { hasClock, readDue, zoneOf } from '../times.ts';
+import { minuteOf } from '../uploads.ts';
+import type { AccountStep } from './account.ts';
+import { type Deadline, deadlineAt } from './deadline.ts';
+import type { Facts } from './facts.ts';
+import type { GradedClass } from './grading.ts';
+import { type LatePolicy, MINUTE_MS } from './late-policy.ts';
+import { nameFinder, requireNamed } from './names.ts';
+import type { Student } from './students.ts';
+
+export interface DueDate {
+  readonly text: string;
+  /** In milliseconds. */
+  readonly time: number;
+  /** The time zone of the times that state none. */
+  readonly zone: string;
+  readonly deadline: Deadline;
+}
+
+export type DueDates = ReadonlyMap<string, DueDate>;
+
+/** The sources of due dates. Each wins over those after it. */
+export interface DueDateSources {
+  readonly policy: LatePolicy | null;
+  /** The text of `--due`. */
+  readonly due: string | undefined;
+  readonly course: Course | null;
+}
+
+/**
+ * Returns the due date of each lab that has one.
+ *
+ * @throws ClassError if a late policy cannot be applied with these dates.
+ */
+export function readDueDates(
+  gradings: readonly GradedClass[],
+  { policy, due, course }: DueDateSources,
+  facts: Facts,
+): DueDates {
+  const graded = gradings.flatMap(({ labs }) => labs);
+  const inCourse = (lab: string) => course?.labs.find(({ id }) => id === lab)?.due ?? undefined;
+  const replaced = graded.filter((lab) => policy?.due?.[lab] === undefined);
+  if (due !== undefined && new Set(replaced.flatMap((lab) => inCourse(lab) ?? [])).size > 1) {
+    throw new ClassError(
+      `--due gives one date to labs that have different ones in ${course?.file}; change the date there, and leave out --due`,
+    );
+  }
+  const dates = new Map<string, DueDate>();
+  const others = [...(course?.labs ?? []).map(({ id }) => id), ...Object.keys(policy?.due ?? {})];
+  for (const lab of [...graded, ...others]) {
+    const text = policy?.due?.[lab] ?? (graded.includes(lab) ? due : undefined) ?? inCourse(lab);
+    if (text !== undefined) dates.set(lab, parseDueDate(text));
+  }
+  if (policy !== null) for (const grading of gradings) checkDueDates(grading, dates, facts);
+  return dates;
+}
+
+function parseDueDate(text: string): DueDate {
+  const [time, zone = 'Z'] = [readDue(text), zoneOf(text)];
+  if (hasClock(text)) return { text, time, zone, deadline: deadlineAt(time, zone) };
+  throw new ClassError(
+    `the due date "${printable(text)}" has no time of day; write it like "2026-11-30 23:59 Europe/Berlin"`,
+  );
+}
+
+/** Requires one due date for all labs of a grading, because an upload has only one time. */
+function checkDueDates({ path, labs }: GradedClass, dates: DueDates, facts: Facts): void {
+  for (const lab of labs) {
+    const date = dates.get(lab);
+    if (date === undefined) {
+      throw new ClassError(
+        `lab ${lab} has no due date; add it to the course file or the late policy, or add --due <time>`,
+      );
+    }
+    // An old Node.js can have outdated rules for a zone, so the instructor sees the offset.
+    const offset = date.zone.includes('/')
+      ? `, at the offset ${offsetIn(date.zone, date.time)}`
+      : '';
+    facts.state(`Lab ${lab} is due ${date.text}${offset}.`);
+  }
+  if (new Set(labs.map((lab) => dates.get(lab)?.time)).size === 1) return;
+  throw new ClassError(
+    `${path} has one upload of each student for labs ${labs.join(' and ')}, which have different due dates; replace it with a grading for each date, such as \`npx raft-lab class grade <submissions> --lab ${labs[0]} --out results-${labs[0]}\``,
+  );
+}
+
+/** An extension in the late policy. */
+export interface Extension {
+  readonly days: number;
+  /** The file and the line. */
+  readonly source: string;
+}
+
+/**
+ * Returns a function that finds the policy's extension for a student and a lab.
+ *
+ * @throws ClassError unless each extension names one student, who has no other.
+ */
+export function readExtensions(
+  students: readonly Student[],
+  policy: LatePolicy | null,
+): (student: Student, lab: string) => Extension | null {
+  const entries = Object.entries(policy?.extensions ?? {});
+  if (policy === null || entries.length === 0) return () => null;
+  const find = nameFinder(students);
+  const granted = new Map<Student, (typeof entries)[number]>();
+  const sourceOf = (name: string): string => policy.places.get(name) ?? policy.file;
+  for (const [name, days] of entries) {
+    for (const student of requireNamed(find, { id: name, person: {} }, sourceOf(name))) {
+      if (granted.has(student))
+        throw new ClassError(`${sourceOf(name)}: ${printable(name)} has two extensions; keep one`);
+      granted.set(student, [name, days]);
+    }
+  }
+  return (student, lab) => {
+    const [name = '', byLab] = granted.get(student) ?? [];
+    const days = typeof byLab === 'number' ? byLab : byLab?.[lab];
+    return days === undefined ? null : { days, source: sourceOf(name) };
+  };
+}
+
+/** A due date that a platform's list shows for a student. */
+export interface ListedDue {
+  readonly text: string;
+  readonly source: string;
+}
+
+/** The due date of one student in one lab. */
+export interface OwnDueDate {
+  readonly deadline: Deadline;
+  /** The step that explains a later date than the lab's; `null` without one. */
+  readonly extension: AccountStep | null;
+  /** A date of the platform that cannot be read, and so may be later. */
+  readonly unreadable: ListedDue | undefined;
+}
+
+/** Returns the latest of three dates: the lab's, that of the policy's extension, and that on the platform. */
+export function ownDueDate(
+  due: Pick<DueDate, 'zone' | 'deadline'>,
+  granted: Extension | null,
+  listed: readonly ListedDue[],
+): OwnDueDate {
+  let deadline: Deadline = (days) => due.deadline((granted?.days ?? 0) + days);
+  let extension: AccountStep | null = granted && {
+    kind: 'extension',
+    text: `An extension moves the due date by ${counted(granted.days, 'day')}.`,
+    source: granted.source,
+  };
+  let unreadable: ListedDue | undefined;
+  for (const { text, source } of listed) {
+    const time = minuteOf(text, due.zone) * MINUTE_MS;
+    if (Number.isNaN(time)) unreadable = { text, source };
+    if (Number.isNaN(time) || time <= deadline(0)) continue;
+    deadline = deadlineAt(time, due.zone);
+    extension = { kind: 'extension', text: `The due date on the platform is ${text}.`, source };
+  }
+  // An extension in the policy is the instructor's answer to a date that cannot be read.
+  return { deadline, extension, unreadable: granted === null ? unreadable : undefined };
+}

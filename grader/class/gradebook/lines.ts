@@ -1,0 +1,200 @@
+/**
+ * Finds the row of each student in the platform's file, and decides all cells. The result is a "line" for each student.
+ * The import, the feedback and the report are written from the same lines, so they agree.
+ */
+import { repeatedIn } from '../intake/list-match.ts';
+import { isOfUnknownGroup } from '../intake/partners.ts';
+import { isSamePerson } from '../intake/people.ts';
+import { printable } from '../intake/unreadable.ts';
+import type { ClassList, ListedRow } from '../lists/class-list.ts';
+import { grouped, hasOtherNumber, matchRows } from '../lists/match-rows.ts';
+import { type Account, isAbsent } from './account.ts';
+import {
+  type BookCell,
+  type BookColumn,
+  type CellEntry,
+  decideCell,
+  type ExcessRule,
+  isExempt,
+  labsIn,
+} from './cell.ts';
+import { type Doubt, regradeCommand } from './doubt.ts';
+import type { Facts } from './facts.ts';
+import type { GradedClass } from './grading.ts';
+import { areTwoPeople } from './students.ts';
+import { incompleteGrading, mayLackStudents } from './upload-doubts.ts';
+
+export interface BookLine {
+  /** The student's name in messages. */
+  readonly name: string;
+  /** `undefined` if the student has no results. */
+  readonly account: Account | undefined;
+  /** `undefined` if the student has no row, or if there is no file to fill. */
+  readonly row: ListedRow | undefined;
+  /** A cell for each column. */
+  readonly cells: readonly BookCell[];
+}
+
+/** A platform's file to fill: an export of its gradebook, or Moodle's worksheet. */
+export interface PlatformSheet<Column extends BookColumn = BookColumn> {
+  readonly list: ClassList;
+  readonly columns: readonly Column[];
+  entryOf(row: ListedRow, column: Column): CellEntry;
+}
+
+export interface FillRules {
+  readonly gradings: readonly GradedClass[];
+  readonly excess: ExcessRule;
+  /** The students of `--replace`. */
+  readonly replaced: ReadonlySet<string>;
+}
+
+/** Returns the lines without a platform's file, as if all cells were empty. */
+export function linesWithoutSheet(
+  all: readonly Account[],
+  columns: readonly BookColumn[],
+  excess: ExcessRule,
+): readonly BookLine[] {
+  return all.map((account) => ({
+    name: account.id,
+    account,
+    row: undefined,
+    cells: columns.map((column) => decideCell(account, column, { entry: { text: '' }, excess })),
+  }));
+}
+
+/** Returns a line for each student in the file, and one for each student whose row is in doubt. */
+export function linesOf<Column extends BookColumn>(
+  all: readonly Account[],
+  sheet: PlatformSheet<Column>,
+  { rules, facts }: { readonly rules: FillRules; readonly facts: Facts },
+): readonly BookLine[] {
+  const { gradings, excess, replaced } = rules;
+  const { file } = sheet.list.layout;
+  const places = placeStudents(all, sheet.list);
+  const placed = new Set(places.map(({ account }) => account));
+  const hasUpload = (account: Account | undefined, column: BookColumn): boolean =>
+    !isAbsent(labsIn(account, column));
+
+  // An upload without a row holds back the rows without an upload, unless their ids show other people.
+  const unplaced = all.filter(
+    (one) => !placed.has(one) && sheet.columns.some((column) => hasUpload(one, column)),
+  );
+  const vacant = places.filter(({ account }) =>
+    sheet.columns.some((column) => !hasUpload(account, column)),
+  );
+  const homeless = new Set(unplaced.filter((one) => vacant.some((place) => mayOwn(place, one))));
+  const groups = places.flatMap(({ row, account }) =>
+    account !== undefined && isOfUnknownGroup({ people: [row.person], exported: [account.person] })
+      ? account
+      : [],
+  );
+  const noRow = (column: BookColumn): Doubt => ({
+    cause: `An upload has no certain row in ${file}. It holds back the students who may be its owners.`,
+    remedy: `Remove the upload if it is from nobody in the class, or add its owner's ids to the class list. Then run ${regradeCommand(gradingOf(column)?.path ?? '', '--whole-class')}`,
+  });
+  const gradingOf = ({ labs }: BookColumn): GradedClass | undefined =>
+    gradings.find((one) => one.labs.some((lab) => labs.includes(lab)));
+  const doubtAboutRow = (place: RowPlace, column: BookColumn): Doubt | undefined => {
+    if (hasUpload(place.account, column)) return undefined;
+    // A correction that sets the points counts as an upload here, so it settles this doubt.
+    if ([...homeless].some((one) => hasUpload(one, column) && mayOwn(place, one)))
+      return noRow(column);
+    const grading = gradingOf(column);
+    if (place.account !== undefined || grading === undefined) return undefined;
+    if (mayLackStudents(grading)) return incompleteGrading(grading);
+    if (!groups.some((one) => hasUpload(one, column))) return undefined;
+    return {
+      cause: 'These students have no upload, but some uploads seem to be from groups.',
+      remedy: `Take Canvas's list of groups as the class list, and run ${regradeCommand(grading.path)}`,
+    };
+  };
+
+  const lines = places.map((place): BookLine => {
+    const { row, repeats, account } = place;
+    const cells = sheet.columns.map((column) => {
+      const entry = {
+        ...sheet.entryOf(row, column),
+        text: joinEntries([row, ...repeats].map((one) => sheet.entryOf(one, column).text)),
+        isReplaced: account !== undefined && replaced.has(account.id),
+        doubt: doubtAboutRow(place, column),
+      };
+      return decideCell(account, column, { entry, excess });
+    });
+    return { name: nameOf(row), account, row, cells };
+  });
+  facts.list(
+    `Graded, but not in ${file}`,
+    unplaced.filter((one) => !homeless.has(one)).map(({ id }) => printable(id)),
+  );
+  const waiting = [...homeless].map((account): BookLine => {
+    const cells = sheet.columns.map((column) => ({
+      column,
+      kind: 'doubt' as const,
+      doubt: noRow(column),
+    }));
+    return { name: `the upload ${account.id}`, account, row: undefined, cells };
+  });
+  return [...waiting, ...lines];
+}
+
+/** A student's first row. A student can have further rows, such as one for each section. */
+interface RowPlace {
+  readonly row: ListedRow;
+  readonly repeats: readonly ListedRow[];
+  /** Everybody whom the fields of the row point to. */
+  readonly candidates: readonly Account[];
+  /** `undefined` unless the row and the student certainly belong together. */
+  readonly account: Account | undefined;
+}
+
+/** True unless an id shows that an upload is not from the student of a row. */
+function mayOwn({ row: { person }, candidates }: RowPlace, upload: Account): boolean {
+  if (candidates.includes(upload)) return true;
+  // Here both participant numbers are those of one assignment.
+  const { moodle = person.moodle } = upload.person;
+  return (person.moodle ?? moodle) === moodle && !areTwoPeople(upload, { id: '', person });
+}
+
+function placeStudents(all: readonly Account[], { students }: ClassList): readonly RowPlace[] {
+  // Rows with the same name and a shared id are repeats. They take no part in the matching.
+  const firsts = repeatedIn(students.map(({ person }) => person));
+  const repeatsOf = grouped(students, ({ person }) => [firsts.get(person)]);
+  const rows = students.filter(({ person }) => !firsts.has(person));
+  const found = matchRows(
+    rows.map(({ person }) => ({ id: '', person })),
+    all,
+  );
+  const matches = rows.map((row, at) => {
+    const { students: candidates = [], isByName = false } = found[at] ?? {};
+    const listed = { id: '', person: row.person };
+    const [only, other] = candidates;
+    const isCertain =
+      only !== undefined &&
+      other === undefined &&
+      !hasOtherNumber(only, listed) &&
+      !(isByName && areTwoPeople(only, listed));
+    return { row, candidates, account: isCertain ? only : undefined };
+  });
+  const matchesOf = grouped(matches, ({ account }) => (account === undefined ? [] : [account]));
+  return matches.flatMap((match) => {
+    const [first = match, ...others] = match.account ? matchesOf(match.account) : [];
+    // Several rows can still match one student. They are repeats only if their ids show that they are one person.
+    if (others.some(({ row }) => !isSamePerson(row.person, first.row.person)))
+      return { ...match, repeats: [], account: undefined };
+    const repeats = [...repeatsOf(match.row.person), ...others.map(({ row }) => row)];
+    return first === match ? { ...match, repeats } : [];
+  });
+}
+
+/** Returns the entry of a student with several rows. An exemption counts first. Two other entries equal no grade. */
+function joinEntries(entries: readonly string[]): string {
+  return entries.find(isExempt) ?? [...new Set(entries.filter(Boolean))].join(' and ');
+}
+
+function nameOf({ person, row }: ListedRow): string {
+  const { name, login, email, student } = person;
+  const id = login ?? email ?? student;
+  if (name !== undefined && id !== undefined) return `${name} (${id})`;
+  return name ?? id ?? `line ${row.line}`;
+}

@@ -1,0 +1,170 @@
+/** Decides whether a student's upload is certainly theirs, and whether a student certainly has none. */
+import { shellWord } from '../../run/report/replay-hint.ts';
+import type { StoredSubmission } from '../directory.ts';
+import type { Person } from '../formats/person.ts';
+import { printable } from '../intake/unreadable.ts';
+import type { Contest } from '../record.ts';
+import { listedFor } from '../uploads.ts';
+import { type Doubt, regradeCommand } from './doubt.ts';
+import type { OwnDueDate } from './due-dates.ts';
+import { SHOWN_MAX } from './facts.ts';
+import type { GradedClass } from './grading.ts';
+import type { ListedUpload } from './listed-times.ts';
+import { isMissing, possibleDoubles, type Student, type StudentWork } from './students.ts';
+
+/** Doubts the points of an upload whose owner is a guess, or whose code nobody has graded. */
+export function doubtAboutUpload(
+  { grading }: StudentWork,
+  { id, match, unreadable }: StoredSubmission,
+  earned: number,
+): Doubt | null {
+  if (match === 'partial') {
+    return {
+      cause: 'The name of the upload matches the student only in part.',
+      remedy: `If it is theirs, rename it to their login, and otherwise remove it. Then run ${regradeCommand(grading.path, '--whole-class')}`,
+      detail: id,
+    };
+  }
+  // Some labs need no Raft, and can still have points.
+  if (unreadable === null || earned > 0) return null;
+  return {
+    cause: 'The grader could not read the upload.',
+    remedy: `Repair it, or ask for a new one. Then run ${regradeCommand(grading.path)}`,
+    detail: unreadable,
+  };
+}
+
+/** Doubts the points of a student who can still hand in without a penalty. */
+export function doubtAboutDueDate(
+  { deadline, extension, unreadable }: OwnDueDate,
+  { now, hasUpload }: { readonly now: number; readonly hasUpload: boolean },
+): Doubt | null {
+  const remedy = 'Wait until it has passed, and regrade with the new uploads.';
+  if (unreadable !== undefined && !hasUpload) {
+    return {
+      cause: 'The student may have an extension, whose date the kit cannot read.',
+      remedy: 'Add the extra days to "extensions" in the late policy, or 0 if there are none.',
+      detail: `${unreadable.text} (${unreadable.source})`,
+    };
+  }
+  if (now > deadline(0)) return null;
+  if (extension === null) return hasUpload ? null : { cause: 'The lab is not due yet.', remedy };
+  const detail = `${extension.text} (${extension.source})`;
+  return { cause: 'The extension is still running.', remedy, detail };
+}
+
+export function incompleteGrading({ path, isWhole }: GradedClass): Doubt {
+  return {
+    cause: `The grading in ${path} is not complete.`,
+    remedy: `Finish it with class grade --resume --out ${shellWord(path)}${isWhole ? '' : ', or join its shards with class merge'}.`,
+  };
+}
+
+/** True if a student whom a grading does not know may still have an upload in it. */
+export function mayLackStudents({ isWhole, ungraded }: GradedClass): boolean {
+  return !isWhole || ungraded.some(({ people }) => people.length === 0);
+}
+
+export function ungradedUpload({ path }: GradedClass, detail: string): Doubt {
+  return {
+    cause: 'The platform has an upload that was not graded.',
+    remedy: `Download the submissions again, and run ${regradeCommand(path)}`,
+    detail,
+  };
+}
+
+export type AbsenceCheck = (
+  student: Student,
+  grading: GradedClass,
+  rows: readonly ListedUpload[],
+) => Doubt | null;
+
+/** Returns a function that doubts the 0 of a student who has no graded upload in a grading. */
+export function absenceCheck(
+  students: readonly Student[],
+  gradings: readonly GradedClass[],
+): AbsenceCheck {
+  const doublesOf = possibleDoubles(students);
+  const isUnclaimed = ({ match, hasUnknownMembers }: StoredSubmission): boolean =>
+    match === 'none' || match === 'partial' || hasUnknownMembers === true;
+  const unclaimed = new Map(gradings.map((one) => [one, one.submissions.filter(isUnclaimed)]));
+  return (student, grading, rows) => {
+    const work = student.works.find((one) => one.grading === grading);
+    const record = work && 'results' in work.submission ? work.submission : null;
+    if (work === undefined ? mayLackStudents(grading) : record === null)
+      return incompleteGrading(grading);
+
+    if (record?.contest !== undefined) return contestedUpload(grading, record.contest);
+    const uploads = unclaimed.get(grading) ?? [];
+    const person = work?.person ?? student.person;
+    if (record?.match === 'contested' || uploads.some((one) => mayBelongTo(one, person)))
+      return unclaimedUploads(grading, uploads);
+
+    const listed = work && record ? listedFor(record, work.person) : undefined;
+    const stated = [{ submitted: listed?.unseen ?? null, source: listed?.source }, ...rows];
+    const unseen = stated.find(({ submitted }) => submitted !== null);
+    if (unseen !== undefined)
+      return ungradedUpload(grading, `${unseen.submitted} (${unseen.source})`);
+
+    // A namesake's upload may be this student's. But if one grading has both of them, they are two people.
+    const sharesGrading = (other: Student): boolean =>
+      other.works.some((one) => student.works.some((own) => own.grading === one.grading));
+    const ofNamesake = doublesOf(student)
+      .filter((one) => !sharesGrading(one))
+      .flatMap(({ works }) => works)
+      .find((one) => one.grading === grading && !isMissing(one));
+    if (ofNamesake === undefined) return null;
+    return {
+      cause: 'An upload has the name of the student, but several students do.',
+      remedy: `Regrade each lab with a class list that has ids: ${regradeCommand(grading.path)}`,
+      detail: ofNamesake.submission.id,
+    };
+  };
+}
+
+/** True unless a platform's id, or the student's group, shows that an upload of unclear owners is not the student's. */
+function mayBelongTo(upload: StoredSubmission, person: Person): boolean {
+  const { people, exported = people, hasUnknownMembers } = upload;
+  // The id in the name of a group's upload is that of the group, or of one member.
+  if (hasUnknownMembers) return person.group === undefined || upload.match === 'partial';
+  const isOther = (record: Person): boolean =>
+    (['canvas', 'moodle'] as const).some(
+      (id) => record[id] && person[id] && record[id] !== person[id],
+    );
+  return exported.length === 0 || !exported.every(isOther);
+}
+
+const CONTESTS: Readonly<Record<Contest['kind'], Doubt>> = {
+  conflict: {
+    cause: 'An upload has the ids of this student and of another one.',
+    remedy: 'Correct the class list, and run',
+  },
+  group: {
+    cause: 'These students have no upload, but may be in a group that the class list lacks.',
+    remedy: "Take Moodle's grading worksheet as the class list, and run",
+  },
+  partner: {
+    cause: "The student has no upload, and a partner's may be for both of them or not.",
+    remedy:
+      'Add --columns group=<heading> if each group hands in one upload, or else --columns group=none, to',
+  },
+  ignored: {
+    cause: 'A file has the name of the student, but is no code or archive.',
+    remedy: 'Pack it as a zip, or remove it. Then run',
+  },
+};
+
+function contestedUpload({ path }: GradedClass, { kind, upload }: Contest): Doubt {
+  const { cause, remedy } = CONTESTS[kind];
+  return { cause, remedy: `${remedy} ${regradeCommand(path, '--whole-class')}`, detail: upload };
+}
+
+/** The doubt about all students without an upload. It is the same for each of them. */
+function unclaimedUploads({ path }: GradedClass, uploads: readonly StoredSubmission[]): Doubt {
+  const names = uploads.slice(0, SHOWN_MAX).map(({ id }) => printable(id));
+  if (uploads.length > SHOWN_MAX) names.push(`${uploads.length - SHOWN_MAX} more`);
+  return {
+    cause: `These students have no upload, but the owners of these uploads are not all known: ${names.join(', ')}.`,
+    remedy: `Add the owners or their groups to the class list, or rename or remove each upload. Then run ${regradeCommand(path, '--whole-class')}`,
+  };
+}

@@ -1,0 +1,177 @@
+/**
+ * Finds the time of a graded upload, from the grading's record and from the lists of the command.
+ *
+ * The sources can disagree, or say too little. So the answer is a span: the earliest and the latest time that the upload
+ * can have. `late.ts` has a doubt only if the two give different points.
+ */
+import { DAY_MS } from '../../grade/course/zones.ts';
+import { ClassError } from '../class-error.ts';
+import type { StoredSubmission } from '../directory.ts';
+import { printable } from '../intake/unreadable.ts';
+import { clockOf, readTime, zoneOf } from '../times.ts';
+import { listedFor, minuteOf, uploadAt } from '../uploads.ts';
+import { type Doubt, regradeCommand } from './doubt.ts';
+import type { DueDate } from './due-dates.ts';
+import { MINUTE_MS } from './late-policy.ts';
+import type { ListedUpload } from './listed-times.ts';
+import { fileOf, type StudentWork } from './students.ts';
+
+/** A time of an upload, as one source states it. */
+export interface StatedTime {
+  readonly text: string;
+  /** The file and the line. */
+  readonly source: string;
+  /** In milliseconds. */
+  readonly time: number;
+}
+
+export interface TimeSpan {
+  /** In milliseconds. An open end is infinite. */
+  readonly earliest: number;
+  readonly latest: number;
+  /** The statement behind `earliest`, if there is one. */
+  readonly stated?: StatedTime | undefined;
+  /** The doubt if the two ends give different points. */
+  readonly doubt: Doubt;
+  /** True if the platform has a newer upload than the graded one. */
+  readonly isOutdated?: boolean;
+}
+
+export interface UploadSources {
+  readonly work: StudentWork;
+  readonly record: StoredSubmission;
+  readonly rows: readonly ListedUpload[];
+}
+
+/** @param ownDue - The student's due date after any extension, in milliseconds. */
+export function timeSpanOf(sources: UploadSources, due: DueDate, ownDue: number): TimeSpan {
+  const { work, record } = sources;
+  const recorded = recordedTimes(sources, due);
+  const { graded, unclear, newer } = listedTimes(sources, due, ownDue);
+  const all = [...recorded, ...graded].sort((one, other) => one.time - other.time);
+  const [first, last] = [all[0], all.at(-1)];
+  const regrade = regradeCommand(work.grading.path);
+  const doubt = (cause: string, remedy: string, times: readonly StatedTime[]): Doubt => ({
+    cause,
+    remedy,
+    detail: times.map(({ text, source }) => `${text} (${source})`).join(' or '),
+  });
+
+  if (first === undefined || last === undefined) {
+    const [bound] = unclear;
+    // A later upload has that time, or else an earlier one.
+    const isUpperBound = bound !== undefined && record.previous?.submitted !== null;
+    const latest = record.isLate === false ? -Infinity : isUpperBound ? bound.time : Infinity;
+    const remedy = `Name a list with the time of the graded upload: --submitted <list>. Moodle's worksheet is recorded with ${regrade}`;
+    return {
+      earliest: -Infinity,
+      latest,
+      doubt: bound
+        ? doubt(OTHER_UPLOAD, otherUploadRemedy(isUpperBound, regrade), unclear)
+        : doubt(NO_TIME, remedy, []),
+    };
+  }
+  const span = { earliest: first.time, latest: last.time, stated: first };
+  const [newest] = newer.filter(({ time }) => recorded.some((one) => time > one.time + MINUTE_MS));
+  if (newest !== undefined) {
+    const latest = Math.max(last.time, newest.time);
+    const remedy = `Download the submissions and the worksheet again, and run ${regrade}`;
+    return { ...span, latest, isOutdated: true, doubt: doubt(NEWER, remedy, [newest]) };
+  }
+  const correct = 'Correct the list of times, or download it again.';
+  if (record.isLate === false)
+    return { ...span, earliest: -Infinity, doubt: doubt(MARKED_PUNCTUAL, correct, [last]) };
+  if (record.isLate && last.time < firstDueDate(sources, due))
+    return { ...span, latest: Infinity, doubt: doubt(MARKED_LATE, correct, [last]) };
+  const remedy = `Leave out the list that is wrong. If the student has handed in again, run ${regrade}`;
+  return { ...span, doubt: doubt(TWO_TIMES, remedy, [first, last]) };
+}
+
+const NO_TIME = 'The time of the upload is unknown.';
+const OTHER_UPLOAD = 'The student has several uploads, and the listed time may be that of another.';
+const NEWER = 'The platform has a newer upload than the graded one.';
+const MARKED_PUNCTUAL = 'The platform marks the upload as on time, but its listed time is late.';
+const MARKED_LATE = 'The platform marks the upload as late, but its listed time is not.';
+const TWO_TIMES = 'The upload has two different times.';
+
+function otherUploadRemedy(isOfLaterUpload: boolean, regrade: string): string {
+  return isOfLaterUpload
+    ? 'Add a list with the time of the graded upload to --submitted, beside this one.'
+    : `Give --submitted both lists: from before and from after the new upload. On Moodle, record the new worksheet with ${regrade}`;
+}
+
+/** Returns the times in the record. A member of a group whom the class list gave none gets those of the partners. */
+function recordedTimes({ work, record }: UploadSources, due: DueDate): readonly StatedTime[] {
+  const own = listedFor(record, work.person);
+  const exported = { submitted: record.submitted, source: fileOf(work, 'submission.json') };
+  return [exported, ...(own?.submitted ? [own] : record.listed)].flatMap(({ submitted, source }) =>
+    submitted === null ? [] : readStated(submitted, source, due),
+  );
+}
+
+/** Sorts the listed times by the upload that they belong to. In each list, the student's latest time counts. */
+function listedTimes(
+  { work, record, rows }: UploadSources,
+  due: DueDate,
+  ownDue: number,
+): Readonly<Record<'graded' | 'unclear' | 'newer', readonly StatedTime[]>> {
+  const latestFirst = rows
+    .flatMap(({ submitted: text, source, list }) => {
+      if (text === null) return [];
+      const stated = readStated(text, source, due);
+      refuseFarTime(stated, due, ownDue);
+      return { ...stated, list, upload: uploadAt(record, text, due.zone) };
+    })
+    .filter(({ upload }) => upload === 'graded' || upload === 'unclear')
+    .sort((one, other) => other.time - one.time);
+  const times = latestFirst.filter(
+    (one) => latestFirst.find(({ list }) => list === one.list) === one,
+  );
+  const graded = times.filter(({ upload }) => upload === 'graded');
+  const unclear = times.filter(({ upload }) => upload === 'unclear');
+  const { unseen = null, source = '' } = listedFor(record, work.person) ?? {};
+  const newer = [
+    ...graded.filter(({ list }) => list.isWorksheet),
+    ...(unseen === null ? [] : [readStated(unseen, source, due)]),
+  ];
+  // If two lists have the times of both uploads, their order tells which is which.
+  const [later, earlier] = [unclear[0], unclear.at(-1)];
+  const hasOneOther = record.later.length + (record.previous === undefined ? 0 : 1) === 1;
+  if (!hasOneOther || !later || !earlier || later.time - earlier.time < MINUTE_MS)
+    return { graded, unclear, newer };
+  return { graded: [record.previous === undefined ? earlier : later], unclear: [], newer };
+}
+
+/** Reads a time. An unclear second or hour counts for the student. */
+export function readStated(text: string, source: string, due: DueDate): StatedTime {
+  let time = readTime(text, due.zone);
+  // Without a named zone, an offset that differs by an hour shows that the clocks have gone back since the due date.
+  const isUtc = /^(Z|UTC|GMT)$/.test(zoneOf(text) ?? '');
+  if (!due.zone.includes('/') && !isUtc) {
+    const byClock = due.time + clockOf(text) - clockOf(due.text);
+    const isAfterFirstDay = time > due.time + DAY_MS;
+    if (time - byClock === 60 * MINUTE_MS && isAfterFirstDay) time = byClock;
+  }
+  // A due date without seconds, such as 23:59, allows the whole minute.
+  if (due.time % MINUTE_MS === 0) time -= time % MINUTE_MS;
+  return { text, source, time };
+}
+
+/** Returns the due date by which the platform has marked uploads as late. The course can allow more time. */
+function firstDueDate({ rows }: UploadSources, due: DueDate): number {
+  const listed = rows.flatMap(({ dues = [] }) => dues).map((text) => minuteOf(text, due.zone));
+  return Math.min(due.time, ...listed.filter(Number.isFinite).map((minute) => minute * MINUTE_MS));
+}
+
+/** The most days between a listed time and its due date: longer than a course, but less than a year. */
+const DISTANCE_DAYS_MAX = 300;
+
+/** Refuses a listed time so far from the due date that one of the two probably has the wrong year. */
+function refuseFarTime({ text, source, time }: StatedTime, due: DueDate, ownDue: number): void {
+  const distanceMax = DISTANCE_DAYS_MAX * DAY_MS;
+  if (due.time - distanceMax <= time && time <= ownDue + distanceMax) return;
+  const days = Math.round((time - due.time) / DAY_MS);
+  throw new ClassError(
+    `${source}: the time "${printable(text)}" is ${Math.abs(days)} days ${days < 0 ? 'before' : 'after'} the due date ${due.text}; correct the list of times or the due date`,
+  );
+}

@@ -1,0 +1,170 @@
+/**
+ * Finds the course file and the results for `class gradebook`. The folder of the course file is the "term".
+ *
+ * A late policy must not vanish because the command runs in another folder. So the course is found through the results,
+ * and not only in the working folder.
+ */
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { allLabs } from '../../../labs/optional.ts';
+import { ResultsDirectory } from '../../class/directory.ts';
+import { countingLabs } from '../../class/gradebook/grading.ts';
+import { courseFileOf, replacedBy } from '../../class/term.ts';
+import type { AppliedCourse } from '../../grade/course/applied-course.ts';
+import { readCourse } from '../../grade/course/read.ts';
+import { UsageError } from '../command-line.ts';
+import { courseFileIn, openCourseOfResults, refuseHandedInCode } from '../common/course.ts';
+
+export interface FoundTerm {
+  readonly course: AppliedCourse | null;
+  /** The results that no other results replace. */
+  readonly directories: readonly ResultsDirectory[];
+}
+
+export interface TermHints {
+  /** The file of `--course`. */
+  readonly course: string | undefined;
+  /** The file that the command fills. It can lie in the term. */
+  readonly sheet: string | undefined;
+}
+
+/**
+ * @param paths - The folders on the command line. Without any, those in the term count.
+ * @throws UsageError if the course or the results of a lab are in doubt.
+ */
+export async function findTerm(paths: readonly string[], hints: TermHints): Promise<FoundTerm> {
+  if (paths.length > 0) {
+    const named = await Promise.all(paths.map((path) => ResultsDirectory.open(path)));
+    const directories = await withoutReplaced(named);
+    const course = await openFound(hints.course, () => courseOfResults(directories));
+    return { course, directories };
+  }
+  const course = await openFound(
+    hints.course,
+    () => courseAbove('.') ?? (hints.sheet && courseAbove(dirname(hints.sheet))),
+  );
+  const folder = dirname(course?.course.file ?? '.');
+  const directories = await withoutReplaced(await resultsIn(folder, course));
+  if (directories.length === 0) {
+    const place =
+      course === null ? 'this folder, and no course file' : `the folder of ${course.course.file}`;
+    throw new UsageError(
+      `There are no results in ${place}. Grade into that folder, join any shards with class merge, or name the folders of the results.`,
+    );
+  }
+  refuseRivals(directories, course);
+  // Results can record a course file that lies elsewhere.
+  return course === null
+    ? findTerm(
+        directories.map(({ path }) => path),
+        hints,
+      )
+    : { course, directories };
+}
+
+/** Opens the course of `--course`, or else the one that `find` returns. */
+async function openFound(
+  named: string | undefined,
+  find: () => string | undefined,
+): Promise<AppliedCourse | null> {
+  const file = named ?? find();
+  if (file === undefined) return null;
+  if (named === undefined) refuseHandedInCode(await readCourse(file, allLabs));
+  return openCourseOfResults(file);
+}
+
+/** Returns the course file that results record, or else the nearest one above them or above the working folder. */
+function courseOfResults(directories: readonly ResultsDirectory[]): string | undefined {
+  const own = directories.flatMap((directory) => {
+    const recorded = courseFileOf(directory);
+    if (recorded !== undefined && existsSync(recorded)) return recorded;
+    return courseAbove(join(directory.path, '..')) ?? [];
+  });
+  const files = [...own, courseFileIn('.') ?? own[0] ?? courseAbove('.')];
+  const [file, other] = new Map(
+    files.flatMap((one) => (one === undefined ? [] : [[realpathSync(one), one]])),
+  ).values();
+  if (other !== undefined) {
+    throw new UsageError(
+      `Both ${file} and ${other} can be the course of these results. Name one: --course <file>`,
+    );
+  }
+  const orphan = directories.find(({ manifest }) => manifest.courseFile ?? manifest.course);
+  if (file !== undefined || orphan === undefined) return file;
+  throw new UsageError(
+    `${orphan.path} was graded with a course file, which can have a late policy and corrections. Name it: --course <file>`,
+  );
+}
+
+/** Returns the course file in a folder, or in the nearest folder above it. */
+function courseAbove(start: string): string | undefined {
+  for (let folder = resolve(start); ; folder = dirname(folder)) {
+    const file = courseFileIn(folder);
+    if (file !== undefined) return relative('.', file);
+    if (dirname(folder) === folder) return undefined;
+  }
+}
+
+/**
+ * Opens the results of a term: its subfolders, and those of a subfolder that has only results, such as `results/2A`.
+ * Nothing deeper counts, because a student's upload can imitate a results folder.
+ */
+async function resultsIn(
+  term: string,
+  course: AppliedCourse | null,
+): Promise<readonly ResultsDirectory[]> {
+  const isResults = (path: string): boolean =>
+    ['manifest.json', 'submissions'].every((name) => existsSync(join(path, name)));
+  /** `null` if the results record no course file that exists. */
+  const isOfCourse = (directory: ResultsDirectory): boolean | null => {
+    const recorded = courseFileOf(directory);
+    if (course === null || recorded === undefined || !existsSync(recorded)) return null;
+    return realpathSync(recorded) === realpathSync(course.course.file);
+  };
+  const found: ResultsDirectory[] = [];
+  for (const folder of subfolders(term)) {
+    const isDirect = isResults(folder);
+    const paths = isDirect ? [folder] : subfolders(folder);
+    for (const path of paths.every(isResults) ? paths : []) {
+      const directory = await ResultsDirectory.open(path);
+      // Results that were moved into a subfolder, such as `old/`, no longer point to the course.
+      const counts = (isOfCourse(directory) ?? isDirect) && directory.manifest.shard === null;
+      if (counts && countingLabs(directory, course).length > 0) found.push(directory);
+    }
+  }
+  return found;
+}
+
+/** Leaves out hidden folders. A folder that cannot be listed has none. */
+function subfolders(parent: string): readonly string[] {
+  try {
+    return readdirSync(parent)
+      .filter((name) => !name.startsWith('.'))
+      .sort()
+      .map((name) => join(parent, name))
+      .filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
+  } catch (error) {
+    if (error instanceof Error && 'syscall' in error) return [];
+    throw error;
+  }
+}
+
+async function withoutReplaced(
+  all: readonly ResultsDirectory[],
+): Promise<readonly ResultsDirectory[]> {
+  const byPlace = new Map(all.map((one) => [realpathSync(one.path), one]));
+  for (const directory of all.length > 1 ? all : []) {
+    for (const path of await replacedBy(directory)) byPlace.delete(realpathSync(path));
+  }
+  return [...byPlace.values()];
+}
+
+function refuseRivals(all: readonly ResultsDirectory[], course: AppliedCourse | null): void {
+  for (const lab of all.flatMap((one) => countingLabs(one, course))) {
+    const [first, second] = all.filter((one) => countingLabs(one, course).includes(lab));
+    if (first === undefined || second === undefined) continue;
+    throw new UsageError(
+      `Both ${first.path} and ${second.path} have results for lab ${lab}. Move the one that must not count into a subfolder, such as old/, or name the folders of the results.`,
+    );
+  }
+}
