@@ -6,8 +6,9 @@
  * clients, and skipped the writes of the others. The store would execute those, so they are taken out of the log. Which
  * ones they are follows from the log before them, so all servers take out the same ones.
  */
+
+import { type JsonMap, pairsOf } from '../../labs/kv.ts';
 import type { Json, LogEntry } from '../../skeleton/contract/index.ts';
-import { type JsonMap, pairsOf } from '../../skeleton/service/map.ts';
 import { Journal } from './journal.ts';
 
 /** A client in a snapshot. `id` and `usedAt` are values of the snapshot's `clock`. */
