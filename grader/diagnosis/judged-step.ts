@@ -143,12 +143,16 @@ function changesLeader(event: StepEvent): SuspectStep | null {
   return path || pathOf('state.currentTerm', event) ? { event, path, beside: 'currentTerm' } : null;
 }
 
-/** A leader sets its heartbeat timer, or had to, because the timer fired or it has just won. */
+/** A leader sets or cancels its heartbeat timer, or had to set it, because the timer fired or it has just won. */
 function plansHeartbeat(event: StepEvent): SuspectStep | null {
   const { server, input, before, state, effects } = event;
   if (state.role !== 'leader') return null;
-  const at = effects.findLastIndex((one) => one.type === 'setTimer' && one.timer === 'heartbeat');
-  if (at >= 0) return { event, path: ['effects', `${at}`, 'ms'] };
+  const at = effects.findLastIndex((one) => 'timer' in one && one.timer === 'heartbeat');
+  if (effects[at]?.type === 'setTimer') return { event, path: ['effects', `${at}`, 'ms'] };
+  if (effects[at]?.type === 'cancelTimer') {
+    const remark = `${nameOf(server)} was leader, but cancelled its heartbeat timer`;
+    return { event, path: ['effects', `${at}`], remark };
+  }
   if (input.type !== 'heartbeatTimeout' && before?.role === 'leader') return null;
   const remark = `${nameOf(server)} was leader, but did not set its heartbeat timer`;
   return { event, path: null, remark, beside: 'role', skipped: 'setTimer' };
