@@ -56,6 +56,15 @@ export const mutants2ATimers = mutantsOf('2A', {
     source: '§5.6; DaosRaft#70',
     edits: change.timing('heartbeatIntervalMs = 50;', 'heartbeatIntervalMs = 400;'),
   },
+  'first-heartbeat-interval-is-long': {
+    story: `A new leader waits up to 200 ms for its second heartbeat, and later ones come in time. A follower with a
+      short timeout deposes it.`,
+    source: '§5.2',
+    edits: change.election(
+      '...replicateToAll(leader, env), armHeartbeatTimer()',
+      "...replicateToAll(leader, env), { type: 'setTimer', timer: 'heartbeat', ms: 150 + Math.floor(env.random() * 50) }",
+    ),
+  },
   'one-heartbeat-only': {
     story: `A leader does not restart its heartbeat timer. It is silent after its second heartbeat, and the followers
       depose it.`,
