@@ -13,16 +13,21 @@ const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 /** Returns the URL of a module that kills its process after a number of changes to the files in a folder. */
 function killer(folder: string, changes: number): string {
   return `data:text/javascript,${encodeURIComponent(`
-    import fs from 'node:fs/promises';
+    import fs from 'node:fs';
     import { syncBuiltinESMExports } from 'node:module';
     let left = ${changes};
+    const count = (path) => {
+      if (String(path).startsWith(${JSON.stringify(folder)}) && --left === 0) process.kill(process.pid, 'SIGKILL');
+    };
     for (const name of ['appendFile', 'rename', 'writeFile']) {
-      const change = fs[name];
-      fs[name] = async (path, ...rest) => {
-        await change(path, ...rest);
-        if (String(path).startsWith(${JSON.stringify(folder)}) && --left === 0) process.kill(process.pid, 'SIGKILL');
-      };
+      const change = fs.promises[name];
+      fs.promises[name] = (path, ...rest) => change(path, ...rest).then(() => count(path));
     }
+    const { writeFileSync } = fs;
+    fs.writeFileSync = (path, ...rest) => {
+      writeFileSync(path, ...rest);
+      count(path);
+    };
     syncBuiltinESMExports();`)}`;
 }
 
@@ -43,8 +48,10 @@ async function grade(
     '--jobs',
     '2',
   ];
+  // Each folder would get a salt of its own.
+  const selection = ['--salt', 'pepper', '--seeds', '1', '--scenario', ...SCENARIOS];
   const temporary = newFolder();
-  const child = spawn(process.execPath, [...args, '--seeds', '1', '--scenario', ...SCENARIOS], {
+  const child = spawn(process.execPath, [...args, ...selection], {
     cwd: ROOT,
     env: { ...process.env, TMPDIR: temporary },
     stdio: ['ignore', 'pipe', 'inherit'],
