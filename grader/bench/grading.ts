@@ -73,7 +73,7 @@ export function line(figure: number, what: string): string {
   return `${figure.toFixed(2).padStart(8)}  ${what}`;
 }
 
-export function gradeReference(clone: string, options: readonly string[]): Promise<Cost> {
+function gradeReference(clone: string, options: readonly string[]): Promise<Cost> {
   return costIn(clone, ['grade', 'reference', ...options]);
 }
 

@@ -7,7 +7,7 @@ export interface OutputCase {
   readonly inputs: readonly string[];
 }
 
-export const RAFT = 'submissions/ada';
+const RAFT = 'submissions/ada';
 
 /** By the command, and the option or the argument. */
 export const OUTPUTS: Readonly<Record<string, OutputCase>> = {
@@ -38,11 +38,11 @@ export const OUTPUTS: Readonly<Record<string, OutputCase>> = {
     inputs: ['part-1', 'part-2/new'],
   },
   'class gradebook --out': {
-    line: 'class gradebook $results --late $policy.json --submitted $times.csv --to canvas --out @',
+    line: 'class gradebook $results --late $policy.json --submitted $times.csv --student ada --out @',
     inputs: ['times.csv', 'results/manifest.json'],
   },
   'class gradebook --reasons': {
-    line: 'class gradebook $results --late $policy.json --submitted $times.csv --to canvas --reasons @',
+    line: 'class gradebook $results --late $policy.json --submitted $times.csv --student ada --reasons @',
     inputs: ['times.csv', 'results/manifest.json'],
   },
   'convert --out': { line: 'convert $grade.json --to junit --out @', inputs: ['grade.json'] },
