@@ -5,6 +5,7 @@ import { changedStubs, wholeSkeleton } from '../../publish/handout/kit-files.ts'
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { UsageError } from '../command-line.ts';
+import { RAFT_LAB } from '../places.ts';
 
 /** The files of the kit's skeleton that somebody has worked on. That of the package was checked when it was built. */
 export async function workInSkeleton(): Promise<readonly string[]> {
@@ -24,8 +25,7 @@ export async function refuseWorkInSkeleton(): Promise<void> {
 
 /** Returns advice for a learner who is about to begin in a clone, where `npm test` does not test their code. */
 export async function adviceToInit(folder: string): Promise<string | null> {
-  const isInClone =
-    existsSync(join(ROOT, 'reference')) && resolve(folder) === join(ROOT, 'skeleton');
+  const isInClone = existsSync(RAFT_LAB) && resolve(folder) === join(ROOT, 'skeleton');
   if (!isInClone || (await workInSkeleton()).length > 0) return null;
   return 'Do the labs in a folder of your own: npx raft-lab init ../raft-labs';
 }
