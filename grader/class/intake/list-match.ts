@@ -7,10 +7,10 @@
  */
 import { PERSON_FIELDS, type Person } from '../formats/person.ts';
 import { grouped } from '../lists/match-rows.ts';
+import { TypedNames } from '../lists/partial-names.ts';
 import type { Contest } from '../record.ts';
 import { splitLogin } from './export-names.ts';
 import { foreignNumbers, moodleGroups } from './moodle-groups.ts';
-import { TypedNames } from './partial-names.ts';
 import { isOfUnknownGroup, partnershipsIn, tutorialsIn } from './partners.ts';
 import {
   contains,

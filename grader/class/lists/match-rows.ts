@@ -4,7 +4,6 @@
  */
 import type { Person } from '../formats/person.ts';
 import { foreignNumbers } from '../intake/moodle-groups.ts';
-import { TypedNames } from '../intake/partial-names.ts';
 import {
   defined,
   findPerson,
@@ -14,6 +13,7 @@ import {
   namesakesOf,
 } from '../intake/people.ts';
 import { PeopleIndex } from '../intake/people-index.ts';
+import { TypedNames } from './partial-names.ts';
 
 /** A student or a row. */
 export interface NamedPerson {

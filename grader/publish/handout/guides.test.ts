@@ -98,7 +98,7 @@ describe('docs/look-up/limits.md', () => {
     ['a list', 'class/lists/table', 'TABLE_BYTES_MAX', 1e6],
     ['cells in a sheet', 'class/lists/xlsx/grid', 'CELLS_MAX', 1],
     ['title rows', 'class/lists/table', 'TITLE_ROWS_MAX', 1],
-    ['members of a group', 'class/intake/list-match', 'GROUP_MAX', 1],
+    ['members who share', 'class/intake/partners', 'GROUP_MAX', 1],
     ['events of one liveness check', 'run/search/liveness-check', 'EVENTS_MAX', 1],
     ['states of one cluster', 'run/search/worlds', 'STATES_MAX', 1],
     ['one value in the store', 'real-cluster/api', 'VALUE_MAX', 1e6],

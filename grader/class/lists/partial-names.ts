@@ -1,6 +1,6 @@
 /** Tells whether a file name that somebody typed names a student in full, or may be another person's. */
 import type { Person } from '../formats/person.ts';
-import { isWeakMatch, otherWordsIn, wordsOf } from './people.ts';
+import { isWeakMatch, otherWordsIn, wordsOf } from '../intake/people.ts';
 
 /** Words that students add to their names in the name of a file. Single letters and words with a digit count too. */
 const USUAL_WORD =
