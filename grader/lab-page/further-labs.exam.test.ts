@@ -84,6 +84,7 @@ withBrowser('the labs in a browser', () => {
         ...files,
         ...SITE.contract,
         'Specify.tla': module,
+        'practice/Calculator.tla': expect.stringContaining('PrintT'),
       });
     });
 

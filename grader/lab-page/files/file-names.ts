@@ -4,16 +4,13 @@
  */
 import { type Feature, SERVICE_FILE } from '../../run/lab.ts';
 import { EXTENSIONS, isIgnored } from '../../sandbox/compile/import-rules.ts';
-import { originalName } from '../../sandbox/files/saved-files.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
 /** The module of lab 2S. To import the lab would add it to the script in the page's HTML. */
-const MODULE_FILE = 'Specify.tla';
+export const MODULE_FILE = 'Specify.tla';
 const PATH_MAX = 200;
 /** Matches a character that Windows forbids in a name, a quotation mark of any kind, or a control character. */
 const FORBIDDEN_CHARACTER = /[\\:*?"'`<>|\p{Cc}]/u;
-/** Matches the folders of a path, and a `.txt` after `.tla`: both ends of `labs/specify.tla.txt`. */
-const FOLDERS_OR_TXT = /^.*\/|(?<=\.tla)\.txt$/g;
 
 /** Returns a sentence for the user if a path cannot be that of a source file. */
 export function nameProblem(path: string): string | null {
@@ -50,15 +47,6 @@ export function featureOfLayer(path: string): Feature | null {
 /** True for a TLA+ module or its configuration. */
 export function isTla(path: string): boolean {
   return /\.(tla|cfg)$/.test(path);
-}
-
-/**
- * Recognizes the TLA+ module of lab 2S, even if a browser or Windows has renamed it. For example, it returns
- * `Specify.tla` for `specify (1).tla.txt`. Returns `undefined` for any other file.
- */
-export function moduleIn(path: string): string | undefined {
-  const name = originalName(path.toLowerCase().replace(FOLDERS_OR_TXT, ''));
-  return name === MODULE_FILE.toLowerCase() ? MODULE_FILE : undefined;
 }
 
 export function filesWhere(files: SourceFiles, isWanted: (path: string) => boolean): SourceFiles {

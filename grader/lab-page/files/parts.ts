@@ -6,7 +6,7 @@ import { isServiceLab, type Lab, moduleOf, RAFT_FILE, SERVICE_FILE } from '../..
 import { candidatesFor } from '../../sandbox/compile/import-rules.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { changedPaths } from './changes.ts';
-import { filesWhere, isOfService, isTla, moduleIn } from './file-names.ts';
+import { filesWhere, isOfService, isTla, MODULE_FILE } from './file-names.ts';
 
 export const WORK_PARTS = ['raft', 'service', 'module', 'practice'] as const;
 export type WorkPart = (typeof WORK_PARTS)[number];
@@ -21,7 +21,7 @@ export function partsOfLab(lab: Pick<Lab, 'file'>): readonly WorkPart[] {
 
 /** The part to which a file belongs by its name. */
 export function partByName(path: string): WorkPart {
-  if (isTla(path)) return moduleIn(path) === undefined ? 'practice' : 'module';
+  if (isTla(path)) return path === MODULE_FILE ? 'module' : 'practice';
   return isOfService(path) ? 'service' : 'raft';
 }
 

@@ -2,8 +2,20 @@
 import { decodeSource, originalName } from '../../sandbox/files/saved-files.ts';
 import { FILE_MAX, tooLarge } from '../../sandbox/files/source-limits.ts';
 import type { SourceFiles } from '../lab-site.ts';
-import { filesWhere, isSource, isTla, moduleIn, nameProblem } from './file-names.ts';
+import { filesWhere, isSource, isTla, MODULE_FILE, nameProblem } from './file-names.ts';
 import { WorkError } from './work-error.ts';
+
+/** Matches the folders of a path, and a `.txt` after `.tla`: both ends of `labs/specify.tla.txt`. */
+const FOLDERS_OR_TXT = /^.*\/|(?<=\.tla)\.txt$/g;
+
+/**
+ * Recognizes the TLA+ module of lab 2S, even if a browser or Windows has renamed it. For example, it returns
+ * `Specify.tla` for `specify (1).tla.txt`. Returns `undefined` for any other file.
+ */
+export function moduleIn(path: string): string | undefined {
+  const name = originalName(path.toLowerCase().replace(FOLDERS_OR_TXT, ''));
+  return name === MODULE_FILE.toLowerCase() ? MODULE_FILE : undefined;
+}
 
 /**
  * Reads single files, and returns them by their paths in the work. A browser does not tell the folder of a picked file.

@@ -8,10 +8,17 @@ import { zipChecksums } from '../../base/zip-directory.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import type { SourceFiles } from '../lab-site.ts';
-import { isOfService, isSource, isTla, listOf, moduleIn } from './file-names.ts';
+import { isOfService, isSource, isTla, listOf } from './file-names.ts';
 import { isOwnZip, PRACTICE_FOLDER } from './own-zip.ts';
 import { importedBy } from './parts.ts';
-import { bytesOf, checkNameAndSize, decodeFile, refuse, refuseContract } from './picked-files.ts';
+import {
+  bytesOf,
+  checkNameAndSize,
+  decodeFile,
+  moduleIn,
+  refuse,
+  refuseContract,
+} from './picked-files.ts';
 
 /** The limits of a zip file. It may contain `node_modules`. The code must fit into the browser's storage. The page's own zip may have more. */
 const ZIP_MAX = { megabytes: 300, codeBytes: 1_000_000, ownBytes: 20_000_000, rafts: 10 } as const;
