@@ -2,6 +2,7 @@
 import { shellWord } from '../../run/report/replay-hint.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
+import { isOfUnknownGroup } from '../intake/partners.ts';
 import { printable } from '../intake/unreadable.ts';
 import type { Contest } from '../record.ts';
 import { listedFor } from '../uploads.ts';
@@ -88,11 +89,17 @@ export function absenceCheck(
   const isUnclaimed = ({ match, hasUnknownMembers }: StoredSubmission): boolean =>
     match === 'none' || match === 'partial' || hasUnknownMembers === true;
   const unclaimed = new Map(gradings.map((one) => [one, one.submissions.filter(isUnclaimed)]));
+  // An upload that still waits for its grade can have unclear owners too.
+  const withUnclearWaiting = gradings.filter(({ ungraded }) =>
+    ungraded.some(
+      (one) => one.match === 'none' || one.match === 'partial' || isOfUnknownGroup(one),
+    ),
+  );
   return (student, grading, rows) => {
     const work = student.works.find((one) => one.grading === grading);
     const record = work && 'results' in work.submission ? work.submission : null;
-    if (work === undefined ? mayLackStudents(grading) : record === null)
-      return incompleteGrading(grading);
+    const isWaiting = work === undefined ? mayLackStudents(grading) : record === null;
+    if (isWaiting || withUnclearWaiting.includes(grading)) return incompleteGrading(grading);
 
     if (record?.contest !== undefined) return contestedUpload(grading, record.contest);
     const uploads = unclaimed.get(grading) ?? [];

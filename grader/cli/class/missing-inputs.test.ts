@@ -132,6 +132,21 @@ it('nobody gets 0 before the due date', async () => {
   expect(table.map(({ counts }) => counts)).toEqual(['100', 'not graded']);
 });
 
+it('an unmatched upload holds back the missing students while it waits for its grade', async () => {
+  const term = new Term();
+  const all = [
+    { id: 'bob', unreadable: NOTHING },
+    { id: 'raft', isUngraded: true },
+  ];
+  const results = term.results('results', ['2A'], all, 1);
+  const submissions = [{ id: 'raft', people: [], match: 'none' }];
+  term.write('results/ungraded.json', JSON.stringify({ version: 1, submissions }));
+  expect((await term.gradebook(results)).table[0]).toMatchObject({
+    submission: 'bob',
+    counts: 'not graded',
+  });
+});
+
 it('a submission whose folder is lost is a doubt', async () => {
   const term = new Term();
   const results = term.results('results', ['2A'], [{ id: 'ada' }], 1);

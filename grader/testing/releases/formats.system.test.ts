@@ -29,7 +29,14 @@ function valuesIn(content: string, file: string): readonly unknown[] {
 }
 
 const results = (stored: string): string => resultsText(readResults(stored));
-const manifest = (stored: string): string => manifestText(readManifest(stored, 'manifest.json'));
+/** Reads and writes a manifest, without the links that its upgrade adds. */
+function manifest(stored: string): string {
+  const { courseFile, replaces, ...others } = JSON.parse(
+    manifestText(readManifest(stored, 'manifest.json')),
+  );
+  expect([courseFile, replaces]).toEqual([null, []]);
+  return JSON.stringify(others);
+}
 
 describe.each([
   { release: '0.4.0', schedule: 2, grades: 2 },

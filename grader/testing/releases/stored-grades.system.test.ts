@@ -21,6 +21,9 @@ const AS_GRADED = [
   ['together-service', 'plain'],
 ] as const;
 
+/** The fields that a copy adds to an old manifest. */
+const LINKED = { version: 3, courseFile: expect.any(String), replaces: expect.any(Array) };
+
 describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
   const at = filesOfRelease(`${version}-labs`);
   const course = (name: string) => ['--course', at(`${name}.yaml`)];
@@ -43,9 +46,9 @@ describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
     expect(report.text).not.toMatch(/Note:|earlier points/);
     expect([report.code, text(`${from}/grades.csv`)]).toEqual([0, grades]);
     await raftLab('class', 'rescore', from, ...course(name), '--out', copy);
-    for (const file of [RESULT, 'manifest.json']) {
-      expect(JSON.parse(text(`${copy}/${file}`))).toEqual(JSON.parse(text(`${from}/${file}`)));
-    }
+    const json = (path: string): object => JSON.parse(text(path));
+    expect(json(`${copy}/${RESULT}`)).toEqual(json(`${from}/${RESULT}`));
+    expect(json(`${copy}/manifest.json`)).toEqual({ ...json(`${from}/manifest.json`), ...LINKED });
     const convert = ['convert', `${from}/${RESULT}`, '--to', 'gradescope', '--out', at('out.json')];
     await raftLab(...convert, ...course(name));
     expect(JSON.parse(text(at('out.json'))).score).toBe(
@@ -77,7 +80,7 @@ describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
     writeFileSync(own('weighted/manifest.json'), JSON.stringify({ ...manifest, shard }));
     await raftLab('class', 'merge', own('weighted'), ...course('weighted'), '--out', own('merged'));
     expect(text(own('merged/grades.csv'))).toBe(text(own('weighted/grades.csv')));
-    expect(JSON.parse(text(own('merged/manifest.json')))).toEqual(manifest);
+    expect(JSON.parse(text(own('merged/manifest.json')))).toEqual({ ...manifest, ...LINKED });
   });
 });
 
