@@ -50,7 +50,10 @@ export function nameFinder<Named extends Student>(
     const isOneText = Object.keys(row.person).length < 2;
     const authors = isOneText ? authorsOf(idKey(row.id)) : [];
     // `matchRows` compares each field of the row only with ids of its own kind.
-    const fitting = (matchRows([row], named)[0]?.students ?? [])
+    const matched = matchRows([row], named)[0]?.students ?? [];
+    // It does not know that an address can begin with a login.
+    const isAddress = isOneText && row.id.includes('@');
+    const fitting = (matched.length === 0 && isAddress ? named : matched)
       .filter((one) => isOneText || named.length > 1 || !areTwoPeople(one, row))
       .map(({ student }) => student);
     if (authors.length === 0) return { students: fitting, isAmbiguous: fitting.length > 1 };

@@ -16,7 +16,7 @@ import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
 import type { GradebookOptions } from './gradebook-options.ts';
 
-export interface LabChoice extends TargetChoice {
+export interface ReturnedLabs extends TargetChoice {
   /** The labs of `--lab`, of the worksheet's assignment, or of all results. `selected` adds their extra credit. */
   readonly named: readonly string[];
   /** The gradings whose groups and participant numbers count. These differ between assignments. */
@@ -34,7 +34,7 @@ export interface LabSources {
 export function chooseLabs(
   { lab, into, outOf }: GradebookOptions,
   { gradings: all, course, assignment }: LabSources,
-): LabChoice {
+): ReturnedLabs {
   const labsOf = (some: readonly GradedClass[]) =>
     [...new Set(some.flatMap(({ labs }) => labs))].sort();
   const graded = labsOf(all);
@@ -61,7 +61,7 @@ export function chooseLabs(
 }
 
 /** Keeps the selected labs of an account. The late days that other labs have used still count. */
-export function restrictAccount(account: Account, { selected, gradings }: LabChoice): Account {
+export function restrictAccount(account: Account, { selected, gradings }: ReturnedLabs): Account {
   const work = account.works.find(({ grading }) => gradings.includes(grading));
   const { moodle, group } = work?.person ?? {};
   const labs = account.labs.filter(({ id }) => selected.includes(id));
@@ -69,7 +69,11 @@ export function restrictAccount(account: Account, { selected, gradings }: LabCho
 }
 
 /** Returns the columns for a feedback, if there is no file of the platform that has them. */
-export function columnsWithoutSheet({ wanted, selected, outOf }: LabChoice): readonly BookColumn[] {
+export function columnsWithoutSheet({
+  wanted,
+  selected,
+  outOf,
+}: ReturnedLabs): readonly BookColumn[] {
   const columns = wanted
     .filter(({ labs }) => labs.every((lab) => selected.includes(lab)))
     .map(({ column, labs, points }) => ({ title: column, labs, points: outOf ?? points }));

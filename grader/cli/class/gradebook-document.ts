@@ -30,7 +30,7 @@ import { describeList } from '../../class/lists/description.ts';
 import { readTable } from '../../class/lists/table.ts';
 import type { Course } from '../../grade/course/course.ts';
 import { columnChoice, readList } from '../common/list-options.ts';
-import { columnsWithoutSheet, type LabChoice } from './gradebook-columns.ts';
+import { columnsWithoutSheet, type ReturnedLabs } from './gradebook-columns.ts';
 import { tell } from './gradebook-inputs.ts';
 import { CANVAS_FEEDBACK, type GradebookOptions, MOODLE_FEEDBACK } from './gradebook-options.ts';
 
@@ -38,7 +38,7 @@ export interface DocumentSources {
   /** The accounts, with only the selected labs. */
   readonly accounts: readonly Account[];
   readonly find: NameFinder<Account>;
-  readonly choice: LabChoice;
+  readonly choice: ReturnedLabs;
   readonly course: Course | null;
   /** The results with the points of the course. Feedback takes its failure reports from them. */
   readonly directories: readonly ResultsDirectory[];
@@ -117,7 +117,10 @@ export async function makeDocument(
   return { document: await zip(accounts, choice.named, feedback, facts), lines };
 }
 
-function labsBeside(columns: PlatformSheet['columns'], { selected }: LabChoice): readonly string[] {
+function labsBeside(
+  columns: PlatformSheet['columns'],
+  { selected }: ReturnedLabs,
+): readonly string[] {
   return selected.filter((id) => !columns.some(({ labs }) => labs.includes(id)));
 }
 
@@ -131,7 +134,7 @@ function excessRule(course: Course | null, platform: string | undefined): Excess
 /** Reads the file of `--export`. `--columns` describes this file, unless there are lists of `--submitted` to describe. */
 async function readExport(
   { export: file, columns, submitted, encoding }: GradebookOptions,
-  choice: LabChoice,
+  choice: ReturnedLabs,
   platform: string | undefined,
 ): Promise<ExportSheet | null> {
   if (file === undefined) return null;

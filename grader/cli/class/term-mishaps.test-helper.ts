@@ -4,15 +4,15 @@ import { NOTHING } from '../../class/intake/open-submission.ts';
 import type { MadeUpSubmission } from './term.test-helper.ts';
 import {
   rightPoints,
-  type Story,
   type StoryLab,
   StoryTerm,
+  type TermStory,
   timeOf,
 } from './term-story.test-helper.ts';
 
 export interface Mishap {
   /** Changes the story so that the mishap can happen to its first student, Ada, and matters. */
-  readonly prepare?: (story: Story, ada: Story['students'][number]) => void;
+  readonly prepare?: (story: TermStory, ada: TermStory['students'][number]) => void;
   readonly happen: (term: StoryTerm) => void;
   /** The advice that the command must give. */
   readonly advice: RegExp;
@@ -30,12 +30,12 @@ function change(term: StoryTerm, fields: Partial<MadeUpSubmission>, lab: StoryLa
 const adasRow = (term: StoryTerm) => term.rows['2A'][0] ?? expect.fail('no row');
 
 /** Ada hands in a correct lab 2A three days late, which costs points even with the budget. */
-function late(_: Story, ada: Story['students'][number]): void {
+function late(_: TermStory, ada: TermStory['students'][number]): void {
   Object.assign(ada['2A'], { isMissing: false, stalls: 0, daysLate: 3, extension: 'none' });
   ada.entry = '';
 }
 
-function lateOnMoodle(story: Story, ada: Story['students'][number]): void {
+function lateOnMoodle(story: TermStory, ada: TermStory['students'][number]): void {
   late(story, ada);
   if (story.platform === 'canvas') story.platform = 'moodle';
 }
@@ -245,7 +245,7 @@ export const MISHAPS: Readonly<Record<string, Mishap>> = {
 };
 
 /** Returns the term of a story with a mishap. */
-export function withMishap(drawn: Story, mishap: Mishap): StoryTerm {
+export function withMishap(drawn: TermStory, mishap: Mishap): StoryTerm {
   const story = structuredClone(drawn);
   mishap.prepare?.(story, story.students[0] ?? expect.fail('no student'));
   const term = new StoryTerm(story);

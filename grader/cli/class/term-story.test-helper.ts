@@ -53,10 +53,10 @@ export const stories = fc.noBias(
   }),
 );
 
-export type Story = typeof stories extends fc.Arbitrary<infer T> ? T : never;
+export type TermStory = typeof stories extends fc.Arbitrary<infer T> ? T : never;
 
 /** Returns a student's points in each lab. It is a second, plain implementation of the course's rules. */
-export function rightPoints(story: Story, student: number): Record<StoryLab, number> {
+export function rightPoints(story: TermStory, student: number): Record<StoryLab, number> {
   const all = story.students[student] ?? expect.fail('no student');
   let budget = story.budgetDays;
   const pointsIn = (lab: StoryLab): number => {
@@ -71,7 +71,7 @@ export function rightPoints(story: Story, student: number): Record<StoryLab, num
   return { '2A': pointsIn('2A'), '2B': pointsIn('2B'), '2C': pointsIn('2C') };
 }
 
-function rightGrades(story: Story, student: number): readonly number[] {
+function rightGrades(story: TermStory, student: number): readonly number[] {
   const points = rightPoints(story, student);
   const second = Math.round(30 * (points['2B'] + points['2C'])) / 100;
   return [points['2A'] / 5, story.aboveMaximum === 'cap' ? Math.min(30, second) : second];
@@ -90,7 +90,7 @@ interface PlatformRow {
 
 /** The files of a story. A mishap changes these fields, and `run` writes them. */
 export class StoryTerm {
-  readonly story: Story;
+  readonly story: TermStory;
   readonly files = new Term();
   readonly records: Record<StoryLab, MadeUpSubmission[]>;
   readonly rows: Record<StoryLab, PlatformRow[]>;
@@ -108,7 +108,7 @@ export class StoryTerm {
   isWorksheet: boolean;
   options: readonly string[] = [];
 
-  constructor(story: Story) {
+  constructor(story: TermStory) {
     this.story = story;
     const { platform, students, budgetDays, aboveMaximum } = story;
     const byLab = <T>(make: (lab: StoryLab, student: number) => T) => {
@@ -161,7 +161,7 @@ export class StoryTerm {
     this.lists = platform === 'moodle' ? [] : story.lists;
   }
 
-  handIn(student: number, lab: StoryLab): Story['students'][number][StoryLab] {
+  handIn(student: number, lab: StoryLab): TermStory['students'][number][StoryLab] {
     return this.story.students[student]?.[lab] ?? expect.fail('no student');
   }
 
