@@ -44,11 +44,11 @@ withBrowser('the addresses of the site', () => {
 
     it('keeps a story that the reader continues by hand', async () => {
       for (const name of ['More', 'Continue by hand']) await press(name);
-      await inFrame('[data-server=s5]').click();
+      await inFrame('.play-view [data-server=s2]').press('Enter');
       await inFrame('[role=menuitem]:text-is("Crash")').click();
-      await inFrame('[data-server=s5][aria-label*=down]').waitFor();
+      await inFrame('[data-server=s2][aria-label*=down]').waitFor();
       await reloadAt(/screen=cluster/);
-      await inFrame('[data-server=s5][aria-label*=down]').waitFor();
+      await inFrame('[data-server=s2][aria-label*=down]').waitFor();
       expect(await inFrame('.play-notices').textContent()).toBe('');
     });
 
@@ -72,6 +72,7 @@ withBrowser('the addresses of the site', () => {
       await open('everybody/play');
       expect(page.url()).toContain('playground.html');
       await page.getByRole('link', { name: 'Raft, rule by rule' }).click();
+      await page.waitForURL(/index\.html$/);
       expect(await page.locator('#contents a[href="playground.html"]').count()).toBe(1);
       await page.getByRole('button', { name: /^Search/ }).click();
       await page.keyboard.type('playground');

@@ -90,6 +90,7 @@ withBrowser('the code in a picture', () => {
     const page = await onLaptop(await picture(GRANTS_NONE));
     const first = page.locator('.event-code summary b').first();
     const handlers = new Set<string | null>();
+    await first.waitFor();
     await page.keyboard.press('Home');
     for (let step = 0; step < 12; step++) {
       const isBlamed = (await page.locator('.event-code > p').count()) > 0;
