@@ -46,9 +46,9 @@ withBrowser('the addresses of the site', () => {
       for (const name of ['More', 'Continue by hand']) await press(name);
       await inFrame('.play-view [data-server=s2]').press('Enter');
       await inFrame('[role=menuitem]:text-is("Crash")').click();
-      await inFrame('[data-server=s2][aria-label*=down]').waitFor();
+      await inFrame('[data-server=s2]:has-text("down")').waitFor();
       await reloadAt(/screen=cluster/);
-      await inFrame('[data-server=s2][aria-label*=down]').waitFor();
+      await inFrame('[data-server=s2]:has-text("down")').waitFor();
       expect(await inFrame('.play-notices').textContent()).toBe('');
     });
 

@@ -21,8 +21,9 @@ export function deadLinks(site: string): readonly string[] {
     [...text.matchAll(/ (?:href|src)="(?!https?:|data:)([^"#]*)(?:#([^"]*))?"/g)]
       .filter(([, path = '', anchor]) => {
         const target = path === '' ? page : join(dirname(page), decodeURIComponent(path));
-        // The playground gets the name of a story.
-        if (anchor === undefined || target === 'play.html') return !existsSync(join(site, target));
+        // These fragments name no element: the playground gets the name of a story, and a field describes a view.
+        const isView = target === 'play.html' || anchor?.includes('=');
+        if (anchor === undefined || isView) return !existsSync(join(site, target));
         return ids.get(target)?.has(decodeURIComponent(anchor)) !== true;
       })
       .map(([link]) => `${page}: ${link}`),

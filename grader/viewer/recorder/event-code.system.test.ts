@@ -100,7 +100,7 @@ withBrowser('the code in a picture', () => {
       }
       await page.keyboard.press('ArrowRight');
     }
-    expect(handlers.size).toBeGreaterThan(1);
+    expect(handlers).toContain('electionTimeout');
     for (const name of handlers)
       expect(name).toMatch(/^(handle[A-Z]\w+|\w+Timeout|restart|clientRequest)$/);
   });
