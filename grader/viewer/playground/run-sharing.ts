@@ -14,7 +14,7 @@ import { LINK_MAX, packRun, RunRefused, unpackRun } from './run-link.ts';
 const PACK_MS = 1_000;
 
 /** A run as the address has it. */
-interface PackedRun {
+interface AddressedRun {
   /** The field `run`; `undefined` while nothing has happened. */
   readonly field: string | undefined;
   /** If the run is too long for a link, the number of its first steps that the field has. */
@@ -30,7 +30,7 @@ export class RunSharing {
     if (opened.value === null || isReplaying.value) return null;
     return findDifference(opened.value.steps, schedule.value.steps);
   });
-  readonly packed = signal<PackedRun>({ field: undefined });
+  readonly packed = signal<AddressedRun>({ field: undefined });
   readonly #playground: PlaygroundState;
 
   constructor(playground: PlaygroundState) {
@@ -132,7 +132,7 @@ function placeOfEvent(eventCounts: readonly number[], n: number) {
 }
 
 /** Packs the whole run or, if that is too long, its beginning. A reload then loses only the rest. */
-function packAsMuchAsFits(run: TimedSchedule): PackedRun {
+function packAsMuchAsFits(run: TimedSchedule): AddressedRun {
   const whole = packRun(run);
   if (whole !== null) return { field: whole };
   const { shown: _, steps, ...head } = run;
