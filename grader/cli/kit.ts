@@ -128,7 +128,7 @@ function addSubjects(group: CommandUnknownOpts): void {
       if (IS_PACKAGE) throw needsClone('raft-lab kit subjects');
       const { refuseWorkInSkeleton } = await import('./common/own-work.ts');
       await refuseWorkInSkeleton();
-      const { makeSubjects } = await import('../publish/handout/solutions/subjects.ts');
+      const { makeSubjects } = await import('../publish/handout/lab-2t/subjects.ts');
       const { subjectsText } = await import('../practice/own-scenarios/test-subjects.ts');
       const { OutputFile } = await import('../output/file.ts');
       const out = new OutputFile(file, { inputs: [], makesFolder: true });

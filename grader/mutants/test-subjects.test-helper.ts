@@ -1,6 +1,6 @@
 import { beforeAll } from 'vitest';
 import type { TestSubjects } from '../practice/own-scenarios/test-subjects.ts';
-import { makeSubjects } from '../publish/handout/solutions/subjects.ts';
+import { makeSubjects } from '../publish/handout/lab-2t/subjects.ts';
 
 export let subjects: TestSubjects = { version: 1, rafts: [] };
 

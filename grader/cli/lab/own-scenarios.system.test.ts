@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { subjectsText } from '../../practice/own-scenarios/test-subjects.ts';
-import { makeSubjects } from '../../publish/handout/solutions/subjects.ts';
+import { makeSubjects } from '../../publish/handout/lab-2t/subjects.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { type Printed, raftLab } from '../../testing/run.test-helper.ts';
 

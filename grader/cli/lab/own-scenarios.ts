@@ -86,6 +86,6 @@ async function subjectsOf(named: string | undefined): Promise<TestSubjects> {
   if (!existsSync(join(ROOT, 'labs/solutions'))) {
     throw new UsageError('labs/2T/panel.json is missing. Ask your instructor for it.');
   }
-  const { makeSubjects } = await import('../../publish/handout/solutions/subjects.ts');
+  const { makeSubjects } = await import('../../publish/handout/lab-2t/subjects.ts');
   return makeSubjects();
 }

@@ -142,7 +142,7 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
     metafile: true,
     minify: true,
     // These files work only in a clone: they make Rafts from its solutions, and pages from its sources.
-    external: ['*/mutants/test-subjects.ts', '*/solutions/subjects.ts', '*/scenario-scripts.ts'],
+    external: ['*/mutants/test-subjects.ts', '*/lab-2t/subjects.ts', '*/scenario-scripts.ts'],
     plugins: name === READER ? [] : [externalEsbuild],
   });
   const inputs = Object.keys(metafile.inputs);

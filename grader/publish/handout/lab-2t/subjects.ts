@@ -4,7 +4,7 @@ import { editedSubjects } from '../../../mutants/test-subjects.ts';
 import { writeFiles } from '../../../output/folder.ts';
 import type { TestSubjects } from '../../../practice/own-scenarios/test-subjects.ts';
 import { bundle } from '../../../sandbox/compile/bundle.ts';
-import { solutionFiles } from './solution.ts';
+import { solutionFiles } from '../solutions/solution.ts';
 
 export async function makeSubjects(): Promise<TestSubjects> {
   return editedSubjects(await solutionFolder());
