@@ -74,7 +74,7 @@ export function targetsOf(
  *
  * @throws ClassError if there is none.
  */
-export function wholeColumns(
+function wholeColumns(
   wanted: readonly WantedColumn[],
   selected: readonly string[],
 ): readonly WantedColumn[] {

@@ -98,14 +98,6 @@ export function matchRows<Student extends NamedPerson>(
 
 const PLATFORM_IDS: typeof ID_FIELDS = ['canvas', 'moodle'];
 
-/** Returns a function that finds the students for whom a text is a Canvas id or a participant number. */
-export function byPlatformId<Student extends NamedPerson>(
-  students: readonly Student[],
-): (text: string) => readonly Student[] {
-  const find = grouped(students, ({ person }) => idsOf(person, PLATFORM_IDS).map(idKey));
-  return (text) => find(idKey(text));
-}
-
 /** True if two records have different student numbers. Logins and addresses can differ between platforms. */
 export function hasOtherNumber(one: NamedPerson, other: NamedPerson): boolean {
   // Spreadsheets drop leading zeros.
