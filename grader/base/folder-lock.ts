@@ -16,8 +16,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { orNull } from './or-null.ts';
 import { isRunning, type ProcessIdentity, thisProcess } from './process-identity.ts';
 
-/** The prefix of the claims' names. */
-export const CLAIM = '.lock-';
+/** A claim is named by a UUID. Other programs also have files that begin with `.lock-`, and those must stay. */
+const CLAIM_NAME = /^\.lock-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
 
 /** A command rewrites its claim at this interval, for commands that cannot see its process. */
 const RENEWAL_MS = 1_000;
@@ -58,7 +58,7 @@ export interface FolderLock {
 export async function lockFolder(folder: string): Promise<FolderLock> {
   await mkdir(folder, { recursive: true });
   for (let tries = 1; ; tries++) {
-    const file = join(folder, `${CLAIM}${randomUUID()}`);
+    const file = join(folder, `.lock-${randomUUID()}`);
     const claim = claimAt(file);
     const rival = await rivalOf(folder, file).catch((error: unknown) => {
       claim.withdraw();
@@ -74,6 +74,11 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
     }
     await wait(randomInt(10, 100));
   }
+}
+
+/** True for the name of a claim, whether its command still runs or not. */
+export function isClaim(name: string): boolean {
+  return CLAIM_NAME.test(name);
 }
 
 /** Writes a claim, and renews it until it is withdrawn. */
@@ -101,7 +106,7 @@ function claimAt(file: string): { confirm(): void; withdraw(): void } {
 
 /** Returns the claim of another running command, and removes those of killed ones. */
 async function rivalOf(folder: string, own: string): Promise<Partial<FolderClaim> | null> {
-  const names = (await readdir(folder)).filter((name) => name.startsWith(CLAIM));
+  const names = (await readdir(folder)).filter(isClaim);
   for (const file of names.map((name) => join(folder, name)).filter((one) => one !== own)) {
     const isAlive = isRunning(claimIn(file)) ?? (await isRenewed(file));
     if (isAlive) return claimIn(file);

@@ -1,9 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import timers from 'node:timers/promises';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { CLAIM } from '../base/folder-lock.ts';
 import { owning } from './folder-lock.ts';
 import { newFolder } from './samples.test-helper.ts';
 
@@ -26,7 +26,7 @@ async function claimed(change: object): Promise<{ folder: string; file: string }
   const text = await owning(folder, async () =>
     readFileSync(join(folder, `${readdirSync(folder)}`), 'utf8'),
   );
-  const file = join(folder, `${CLAIM}other`);
+  const file = join(folder, `.lock-${randomUUID()}`);
   writeFileSync(file, JSON.stringify({ ...JSON.parse(text), ...change }));
   pause.mockReset();
   return { folder, file };
@@ -38,7 +38,7 @@ it('refuses a folder while its owner on another machine renews the claim', async
   await expect(owning(folder, work)).rejects.toThrow(
     `${folder} is in use by another grading (process 42 on node7)`,
   );
-  expect(readdirSync(folder)).toEqual([`${CLAIM}other`]);
+  expect(readdirSync(folder)).toEqual([basename(file)]);
 });
 
 it('takes a folder from a silent machine, after a wait', async () => {
@@ -57,6 +57,13 @@ it('takes a folder from an ended process at once', async () => {
 it('takes a folder from a process whose id is in use again', async () => {
   const { folder } = await claimed({ start: 'earlier' });
   expect(await owning(folder, work)).toBe('done');
+});
+
+it("leaves another program's lock alone", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, '.lock-waf'), 'mine');
+  expect(await owning(folder, work)).toBe('done');
+  expect(readdirSync(folder)).toEqual(['.lock-waf']);
 });
 
 it('tells an owner that it has lost the folder, and leaves no claim after an error', async () => {

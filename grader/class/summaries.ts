@@ -55,7 +55,6 @@ export async function writeSummaries(
   const hours = await readHours(directory, all);
   const script = await viewerFile('grader/class/report/table-script.ts');
   await rememberEarlierClasses(directory, earlierClasses);
-  if (!hasGaps) await directory.writeSummary('grades.csv', gradesCsv(all, ungraded));
   await directory.writeSummary(
     'report.html',
     reportHtml(directory.manifest, shown, {
@@ -70,10 +69,9 @@ export async function writeSummaries(
   for (const [file, content] of furtherMaps(playedOf(shown), script)) {
     await directory.writeSummary(file, content());
   }
-  const pages = similar.pairs.map(
-    (pair, at) => [`${at + 1}.html`, () => pairPage(directory, pair)] as const,
-  );
-  await directory.replaceFolder('similar', pages);
+  await directory.writeSimilar(similar.pairs.map((pair) => () => pairPage(directory, pair)));
+  // This file marks the grading as finished, so it comes last.
+  if (!hasGaps) await directory.writeSummary('grades.csv', gradesCsv(all, ungraded));
 }
 
 async function readEarlierCode(

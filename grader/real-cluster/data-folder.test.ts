@@ -117,6 +117,12 @@ describe('a data folder', () => {
     expect(fs.readdirSync(path).sort()).toEqual(['clients', 'cluster.json', 's1']);
   });
 
+  it("is not new if it has another program's lock", async () => {
+    const path = temporaryFolder();
+    fs.writeFileSync(join(path, '.lock-waf'), 'mine');
+    await expectRefusal(path, 'has .lock-waf, but no cluster.json');
+  });
+
   it('needs a name, and cannot be a file or lie below one', async () => {
     await expect(openDataFolder('', shape)).rejects.toThrow('--data is empty.');
     const file = join(await usedFolder(), 'cluster.json');

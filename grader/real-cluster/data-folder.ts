@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { CLAIM, FolderBusy, type FolderLock, lockFolder } from '../base/folder-lock.ts';
+import { FolderBusy, type FolderLock, isClaim, lockFolder } from '../base/folder-lock.ts';
 import { visible } from '../run/report/visible.ts';
 import { listFolderSync } from '../sandbox/files/list-folder.ts';
 import { isPlain } from '../sim/json.ts';
@@ -117,7 +117,7 @@ function readManifest(path: string): ClusterManifest | null {
   if (names.includes(MANIFEST)) return parseManifest(join(path, MANIFEST));
   // A folder with only these counts as empty. A crash during the first start can leave a draft and a lock.
   const harmless = [draftOf(MANIFEST), '.gitignore', '.gitkeep', 'lost+found'];
-  const other = names.find((name) => !harmless.includes(name) && !name.startsWith(CLAIM));
+  const other = names.find((name) => !harmless.includes(name) && !isClaim(name));
   if (other === undefined) return null;
   throw new DataFolderError(
     `${path} has ${other}, but no ${MANIFEST}. Give --data a new or empty folder, or that of an earlier cluster.`,
