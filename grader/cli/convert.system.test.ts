@@ -30,6 +30,13 @@ describe('convert', () => {
     expect(readFileSync(out, 'utf8')).toBe((await raftLab('convert', ada, '--to', 'tap')).text);
   });
 
+  it('does not replace the reports that it reads', async () => {
+    const reports = fileOf('bob.json.reports', 'reports');
+    const { code, text } = await raftLab('convert', bob, '--to', 'tap', '--out', reports);
+    expect({ code, text }).toEqual({ code: 2, text: expect.stringContaining('uses that file') });
+    expect(readFileSync(reports, 'utf8')).toBe('reports');
+  });
+
   it('names the stored code of a class in SARIF and for the staff, but not for students', async () => {
     mkdirSync(join(folder, 'code'));
     fileOf('code/raft.ts', '');

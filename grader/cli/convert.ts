@@ -44,10 +44,10 @@ ${FOR_GRADEBOOKS}`,
         const { optionalOutput } = await import('../output/file.ts');
         const { openCourse } = await import('./common/course.ts');
         const { weighLabs } = await import('../grade/course/apply.ts');
-        const { readReports } = await import('./common/reports-file.ts');
+        const { readReports, reportsFileOf } = await import('./common/reports-file.ts');
         const usesCourse = findsCourse || courseFlag !== undefined;
         const course = usesCourse ? await openCourse(courseFlag, weighLabs) : null;
-        const inputs = [file, course?.course.file, course?.course.corrections];
+        const inputs = [file, reportsFileOf(file), course?.course.file, course?.course.corrections];
         const output = optionalOutput(out, { inputs });
         const stored = await readResultsFile(file);
         const results = cappedAt(safetyCap, course?.rescore(stored, file) ?? stored);

@@ -4,9 +4,17 @@ import { basename, dirname, join, relative, sep } from 'node:path';
 import { foldersAround, isSamePlace } from './places.ts';
 
 /** Code, specifications and settings. No command writes such a file under a name that the user chooses. */
-const SOURCE_NAME =
-  /\.([cm]?[jt]sx?|go|wasm|tla|cfg|ya?ml|sh|py)$|^(go\.mod|package(-lock)?\.json|tsconfig\.json|readme\.md)$/i;
+const SOURCE_NAMES = [
+  // Some editors add `.txt` to a name.
+  /\.([cm]?[jt]sx?|go|tla|cfg)(\.txt)?$/i,
+  // A Raft in WebAssembly, and the languages that it is usually built from.
+  /\.(wasm|wat|rs|[ch](pp)?|cc|zig)$/i,
+  /\.(ya?ml|toml|sh|py)$/i,
+  /^(go\.(mod|sum)|package(-lock)?\.json|tsconfig\.json|makefile|readme\.md)$/i,
+];
 const SCRIPT_NAME = /\.m?[jt]s$/;
+/** Captures the relative path in `from './a'`, `import('./a')` and `require('./a')`. */
+const IMPORTED_PATH = /(?:from|import|require)[\s(]*['"](\.[^'"\n]*)/g;
 
 /** The folders that hold the kit's data. Each has all its `marks`. `stored` matches the paths of the data in it. */
 const STORES = [
@@ -21,6 +29,7 @@ const STORES = [
     marks: ['cluster.json', 's1'],
     stored: /^(s\d\/|cluster\.json$|clients$)/i,
   },
+  { name: 'the secret of a term', marks: ['.raft-lab'], stored: /^\.raft-lab\/salt$/i },
 ] as const;
 
 /**
@@ -39,7 +48,7 @@ export function reasonToKeep(place: string, inputs: readonly string[]): string |
     );
     if (store !== undefined) return `it is part of ${store.name}`;
   }
-  if (SOURCE_NAME.test(basename(place))) return 'it is a source file';
+  if (SOURCE_NAMES.some((name) => name.test(basename(place)))) return 'it is a source file';
   if (!place.endsWith('.json')) return null;
   const code = around.filter((folder) => inputs.some((input) => isSamePlace(input, folder)));
   if (code.some((folder) => importsFile(folder, basename(place)))) return 'your code imports it';
@@ -53,7 +62,7 @@ function importsFile(folder: string, name: string): boolean {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return entry.name !== 'node_modules' && importsFile(path, name);
     if (!entry.isFile() || !SCRIPT_NAME.test(entry.name)) return false;
-    const imports = readFileSync(path, 'utf8').matchAll(/from\s*['"](\.[^'"\n]*)/g);
+    const imports = readFileSync(path, 'utf8').matchAll(IMPORTED_PATH);
     return [...imports].some(([, imported = '']) => basename(imported) === name);
   });
 }

@@ -10,7 +10,9 @@ import { readFileSync } from 'node:fs';
 import type { RunReport } from '../../class/formats/test-result.ts';
 import { OutputFile } from '../../output/file.ts';
 
-const reportsFileOf = (resultsFile: string): string => `${resultsFile}.reports`;
+export function reportsFileOf(resultsFile: string): string {
+  return `${resultsFile}.reports`;
+}
 
 /** The file for the reports of a results file. */
 export function reportsOutput(resultsFile: string): OutputFile {
