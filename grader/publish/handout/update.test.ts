@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { writeFiles } from '../../output/folder.ts';
 import { readFiles, unzipped } from './files.ts';
+import { isBuilt } from './students.ts';
 import { updateFiles } from './update.ts';
 
 /** Updates a file twice. */
@@ -52,4 +53,14 @@ it('saves an obsolete file before it deletes it', async () => {
 it.each(['README.md', 'tsconfig.json', 'package.json'])('saves a replaced %s', async (path) => {
   const notes = expect.stringMatching(/^Replaced 1 file .*replaced-\w+\.zip\.$/);
   expect(await updated(path, 'mine', '{}\n')).toEqual({ text: '{}\n', saved: ['mine'], notes });
+});
+
+it("saves a user's files in the grader's folder, but not the old grader", async () => {
+  const out = mkdtempSync(join(tmpdir(), 'update-'));
+  const mine = ['grader/engine/notes.txt', 'grader/engine/votes.ts'];
+  const all = [...mine, 'grader/engine/commands.mjs', 'grader/engine/server.mjs.gz'];
+  await writeFiles(out, new Map(all.map((path) => [path, 'old'])));
+  await updateFiles(out, new Map(), all, isBuilt);
+  const [zip = ''] = (await readFiles(out)).values();
+  expect([...unzipped(Buffer.from(zip)).keys()]).toEqual(mine);
 });
