@@ -4,14 +4,18 @@
  * A whole site takes minutes. So `--serve` begins with a draft, in which the slow pages are made when they are opened.
  */
 
+import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
+import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { publicCourse } from '../../grade/course/public-part.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { OutputFolder, replaceKitFolder } from '../../output/folder.ts';
 import type { SiteAudience } from '../../publish/site/guides.ts';
 import { SiteMaker } from '../../publish/site/make.ts';
+import { listFolderSync } from '../../sandbox/files/list-folder.ts';
 import { SERVE_COMMAND, SITE_ADDRESS, SITE_PORT } from '../../viewer/serving.ts';
+import { UsageError } from '../command-line.ts';
 import { openCourse } from '../common/course.ts';
 import { refuseWorkInSkeleton } from '../common/own-work.ts';
 import { ProgressLine } from '../common/progress-line.ts';
@@ -43,7 +47,7 @@ export function audienceOf({ for: named, serve, out }: SiteFlags): SiteAudience 
   return named ?? (isForOwnReading ? 'everybody' : 'students');
 }
 
-/** @param usualFolder - The folder to use without `--out`. It is replaced. */
+/** @param usualFolder - The folder to use without `--out`. An earlier site in it is replaced. */
 export async function runSite(usualFolder: string, flags: SiteFlags): Promise<void> {
   const { out, serve = false, url, jobs } = flags;
   const audience = audienceOf(flags);
@@ -73,6 +77,7 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<vo
     return;
   }
 
+  if (named === null) checkIsSite(folder);
   let early = null as Server | null;
   const build = async (place: string): Promise<void> => {
     const maker = await openMaker(place);
@@ -98,6 +103,16 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<vo
     print(['It is for students. To include the solution, add --for everybody.']);
   if (!serve) print(HOW_TO_SERVE);
   else if (early === null) announce(await startSiteServer(folder, undefined, port), warning);
+}
+
+/** Refuses to replace a folder with files, unless it has the viewer's scripts, as each site of the kit does. */
+export function checkIsSite(folder: string): void {
+  if (!existsSync(folder) || listFolderSync(folder).length === 0) return;
+  if (['prelude.js', 'recorder.js'].every((name) => existsSync(join(folder, 'assets', name))))
+    return;
+  throw new UsageError(
+    `${folder} has files, but no site of the kit. Move or delete it, or name a new folder with --out.`,
+  );
 }
 
 /**
