@@ -11,7 +11,7 @@ import { hasPassedAll, labsOf, playedOf } from './report-data.ts';
 import { hardestScenarios } from './statistics.ts';
 
 interface LessonProps extends ClassProps {
-  /** False if submissions still wait for their grades. */
+  /** False if submissions still wait for their grades, or belong to another shard. */
   readonly isWhole: boolean;
 }
 
@@ -66,7 +66,7 @@ function describeBasis({ all, isWhole }: LessonProps, hasHardScenarios: boolean)
       ? `Among ${counted(played.length, 'submission')} with running code.`
       : `${who} ${result}.`,
     leftOut > 0 && `Left out: ${counted(leftOut, 'submission')} without running code.`,
-    !isWhole && 'Not all submissions are graded yet.',
+    !isWhole && 'These results cover only a part of the class.',
   ];
   return sentences.filter(Boolean).join(' ');
 }
@@ -79,7 +79,7 @@ function describeNoMistakes({ all, isWhole }: LessonProps): string {
   }
   return isWhole
     ? 'Nobody failed a scenario.'
-    : 'No graded submission failed a scenario, but not all are graded yet.';
+    : 'No graded submission failed a scenario, but these results cover only a part of the class.';
 }
 
 export function Mistakes({ all, isWhole }: LessonProps) {

@@ -159,7 +159,10 @@ export function problemOf({ unreadable, results }: StoredSubmission): string | n
   const isBegun = scenarios.some(
     ({ verdict }) => verdict !== 'not written yet' && verdict !== 'not judged',
   );
-  return isBegun || scenarios.length === 0 ? null : 'nothing written yet';
+  if (isBegun || scenarios.length === 0) return null;
+  if (scenarios.some(({ verdict }) => verdict === 'not written yet')) return 'nothing written yet';
+  const basis = scenarios[0]?.failedBasis;
+  return `no scenario was judged${basis === undefined ? '' : `, because ${basis} did not pass`}`;
 }
 
 /** Returns the first sentence of an error without its source location, which differs between submissions. */

@@ -40,7 +40,8 @@ export function reportHtml(
 ): string {
   const played = playedOf(all);
   const concerns = concernsOfClass(all, similar);
-  const isWhole = ungraded.length === 0 && !hasGaps;
+  const isShard = manifest.shard !== null && manifest.shard.of > 1;
+  const isWhole = ungraded.length === 0 && !hasGaps && !isShard;
   return renderPage(
     'Class report',
     <>

@@ -100,13 +100,33 @@ it.each([{ ungraded: ['bob'] }, { hasGaps: true }])(
   (others) => {
     const text = reportOn([stored('ada', perfect())], others);
     expect(text).toContain(
-      '1 submission with running code passed all scenarios. Not all submissions are graded yet.',
+      '1 submission with running code passed all scenarios. These results cover only a part of the class.',
     );
     expect(text).toMatch(/Needs attention.*--resume.*median score/s);
     expect(text).not.toMatch(/Everybody|Nobody failed|No two/);
     expect(reportOn([], others)).not.toMatch(/Everybody|Nobody failed|No two|0 %median/);
   },
 );
+
+it('the report of a shard claims nothing about the whole class', () => {
+  const shard = { index: 1, of: 4, class: 'abcdef' };
+  const text = textOf(reportHtml({ ...manifest, shard }, [stored('ada', perfect())]));
+  expect(text).toContain('These results cover only a part of the class.');
+  expect(text).not.toMatch(/Everybody|Nobody failed/);
+});
+
+it('does not say "nothing written yet" of code that no scenario has judged', () => {
+  const [inGo, withFailedBasis] = [withUnjudgedLab(UNJUDGED), withStubs(0)].map((results) => {
+    const labs = results.labs
+      .slice(-1)
+      .map((lab) => ({ ...lab, scenarios: lab.scenarios.slice(-1) }));
+    return reportOn([stored('ada', { ...results, labs, earned: 0 })]);
+  });
+  expect(inGo).toContain('1 × no scenario was judged: ada');
+  expect(withFailedBasis).toContain('1 × no scenario was judged, because 2A.1 did not pass: ada');
+  expect(`${inGo}${withFailedBasis}`).not.toContain('nothing written yet');
+  expect(reportOn([stored('ada', withStubs(0))])).toContain('1 × nothing written yet: ada');
+});
 
 it('one failure in a large class, or one lost point, is not rounded away', () => {
   const many = Array.from({ length: 250 }, (_, at) => stored(`s${at}`, perfect()));
