@@ -97,6 +97,12 @@ describe('a reader', () => {
     }
   });
 
+  it('takes only well-formed choices from an address', () => {
+    const reading = new Reading(primer, true);
+    reading.restore({ choices: `3-3_${'1'.repeat(1_000)}-1_x4-1_..-2_4.3-1` });
+    expect(reading.fields()['choices']).toBe('3-3_4.3-1');
+  });
+
   it('sees the messages of each sentence, and gets past the questions with a remote', () => {
     const reading = new Reading(primer, true);
     const stills = new Map<string, readonly string[]>();

@@ -35,6 +35,8 @@ const WAIT_MAX = 2_500;
 const PROMPT = 150;
 /** Real milliseconds per virtual millisecond while only timers run. */
 const IDLE = 12;
+/** Matches one choice in an address, such as `3-3` or `4.3-1`: its key, and the number of the branch or the answer. */
+const CHOICE = /^\d\d?(\.\d\d?)?-\d\d?$/;
 
 export class Reading implements AddressedView {
   readonly primer: RecordedPrimer;
@@ -212,7 +214,8 @@ export class Reading implements AddressedView {
 
   /** Shows the end of the scene that {@link fields} has described. */
   restore({ chapter, scene, choices = '' }: ViewFields): void {
-    const pairs = [...choices.matchAll(/([\d.]+)-(\d+)/g)].map(([, key, number]) => [key, number]);
+    const valid = choices.split('_').filter((choice) => CHOICE.test(choice));
+    const pairs = valid.map((choice) => choice.split('-'));
     batch(() => {
       this.#choices.value = Object.fromEntries(pairs);
       this.open(parseIndex(chapter, this.primer.chapters.length) ?? 0);
