@@ -78,6 +78,14 @@ withBrowser('the first screens of the site', () => {
       await run.getByText('that command is gone').waitFor();
     });
 
+    it("take a lecturer's run from the students' playground to the lab, and keep the mark of a cut one", async () => {
+      await open('students/index');
+      await page.goto(new URL('playground.html#part=first&run=6.a.b', page.url()).href);
+      await page.route('**/lab.html', (route) => route.fulfill({ contentType: 'text/html' }));
+      await page.getByRole('link', { name: 'open it in the lab page' }).click();
+      await page.waitForURL(/students\/lab\.html#playground=open&part=first&run=6\.a\.b$/);
+    });
+
     it('have tags for link previews, with an image if the address of the site is known', () => {
       const tagsOf = (path: string): Record<string, string> => {
         const html = readFileSync(join(folder, `${path}.html`), 'utf8');

@@ -116,6 +116,11 @@ it('a link that a mail has broken into lines opens', () => {
   expect(() => readRunLink('https://example.org/#2B')).toThrow('This link has no run.');
 });
 
+it('the address of a run that was too long does not pass for the whole run', () => {
+  const link = `https://example.org/#part=first&run=${pack(crashes(2))}`;
+  expect(() => readRunLink(link)).toThrow('only the beginning');
+});
+
 it('a link of version 6 opens', () => {
   expect(
     unpackRun(

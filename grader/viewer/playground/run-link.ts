@@ -81,7 +81,12 @@ export function unpackRun(field: string): TimedSchedule {
  * @throws {@link RunRefused}
  */
 export function readRunLink(link: string): TimedSchedule {
-  const { run } = parseFragment(link.replaceAll(/\s/g, '').replace(/^[^#]*/, '')).fields;
+  const { run, part } = parseFragment(link.replaceAll(/\s/g, '').replace(/^[^#]*/, '')).fields;
+  if (part !== undefined) {
+    throw new RunRefused(
+      'This link has only the beginning of a long run. Ask its sender for the file from "Download".',
+    );
+  }
   if (run !== undefined) return unpackRun(run);
   throw new RunRefused('This link has no run. Make one with "More" and "Copy link".');
 }
