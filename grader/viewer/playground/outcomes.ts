@@ -61,8 +61,8 @@ export interface RunDifference {
 }
 
 /**
- * Compares the steps of a link or a file with the same steps on this Raft. Steps without an outcome, as in a saved
- * test, are only expected to be possible. Returns `null` if nothing differs.
+ * Compares the steps of a link or a file with the same steps on this Raft. Returns `null` if nothing differs. A step
+ * without an outcome, as in a saved test, is named only if it is impossible. It may have been so in the original too.
  */
 export function findDifference(
   recorded: readonly TimedStep[],
@@ -70,13 +70,14 @@ export function findDifference(
 ): RunDifference | null {
   for (const [at, step] of recorded.entries()) {
     const here = played[at]?.outcome ?? {};
-    const there = step.outcome ?? (here.isSkipped ? {} : here);
-    if (!sameJson(here, there)) {
-      const where = `This Raft behaves differently at action ${at + 1} of ${recorded.length}, ${describeAction(step)}`;
-      return {
-        step: at,
-        text: `${where}: ${describeDifference(here, there, nameOf(actorOf(step)))}`,
-      };
+    const there = step.outcome;
+    const action = `action ${at + 1} of ${recorded.length}, ${describeAction(step)}`;
+    if (there === undefined && here.isSkipped) {
+      return { step: at, text: `This Raft skips ${action}: here that is impossible.` };
+    }
+    if (there !== undefined && !sameJson(here, there)) {
+      const how = describeDifference(here, there, nameOf(actorOf(step)));
+      return { step: at, text: `This Raft behaves differently at ${action}: ${how}` };
     }
     // After a failure, nothing happens any more.
     if (here.hasFailed) break;

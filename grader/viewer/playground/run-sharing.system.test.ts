@@ -143,7 +143,9 @@ describe('on another Raft', () => {
     const sharing = new RunSharing(playgroundOn(reference));
     const steps = [{ id: 1, does: 'heartbeatTimeout', server: 's1' }] as const;
     sharing.open(withoutTimes({ ...scheduleFor(3), steps }));
-    expect(sharing.difference.value?.text).toMatch(/at action 1 of 1, .* impossible/);
+    expect(sharing.difference.value?.text).toBe(
+      'This Raft skips action 1 of 1, when s1 has a heartbeat timeout: here that is impossible.',
+    );
   });
 });
 
@@ -161,6 +163,12 @@ it('a run that is too long has no link, keeps its beginning in the address, and 
   const file = sharing.file();
   again.sharing.open(await readRunFile(file, () => file.text()));
   expect(again.copy.schedule.value).toEqual(playground.schedule.value);
+});
+
+it('keeps the lanes of a cluster in which nothing has happened yet', () => {
+  const playground = playgroundOn(reference);
+  playground.pictureKind.value = 'lanes';
+  expect(reopen(playground).copy.pictureKind.value).toBe('lanes');
 });
 
 it('a damaged link leaves the present run as it is', () => {
