@@ -167,6 +167,11 @@ describe('a link that the playground did not make', () => {
       'more than 20000 actions',
     ],
     ['has an unknown step', withSteps({ does: 'eval' }, [1]), 'unknown `does`'],
+    [
+      'adds an unknown server',
+      withSteps({ does: 'changeServers', servers: ['s1', 's2'] }, [1]),
+      'action 1 adds a server that the run does not have',
+    ],
     ['goes back in time', withSteps(crash, [5, -1]), 'action 2 is earlier'],
     ['lasts for ever', withSteps(crash, [1e15]), 'it lasts more than'],
     ['has no server', withSteps(crash, [], { servers: [] }), 'it has no server'],

@@ -137,8 +137,8 @@ function decode(data: string): v.InferOutput<typeof PACKED> {
 function playable(read: () => TimedSchedule, refuse: (reason: string) => Error): TimedSchedule {
   try {
     const schedule = read();
-    const excess = findExcess(schedule);
-    if (excess !== null) throw refuse(excess);
+    const reason = findExcess(schedule) ?? findUnknownMember(schedule);
+    if (reason !== null) throw refuse(reason);
     return schedule;
   } catch (error) {
     throw error instanceof ScheduleError ? refuse(error.message) : error;
@@ -159,6 +159,14 @@ function findExcess({ servers, puppets, steps, shown }: TimedSchedule): string |
     now = at;
   }
   return Math.max(now, shown?.now ?? 0) > RUN_MAX.ms ? `it lasts more than ${RUN_MAX.ms} ms` : null;
+}
+
+/** A correct leader would send to such a server, and the playground would blame it for that. */
+function findUnknownMember({ servers, steps }: TimedSchedule): string | null {
+  const place = steps.findIndex(
+    (step) => step.does === 'changeServers' && step.servers.some((one) => !servers.includes(one)),
+  );
+  return place < 0 ? null : `action ${place + 1} adds a server that the run does not have`;
 }
 
 function isDeeperThan(depth: number, value: unknown): boolean {
