@@ -4,7 +4,9 @@ import { keyOf } from '../../run/in-flight.ts';
 import type { Judged } from '../../run/search/player.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { withoutTimes } from '../../run/timed-schedule.ts';
+import { recordedStories } from '../bundles/recorded-stories.ts';
 import { leaderOf } from '../drawing/picture.ts';
+import type { AnyStory } from '../stories/record.ts';
 import { scheduleFor } from './clusters.ts';
 import { actionsOf, canAct, presentOf, timetableOf } from './play-actions.ts';
 import { playgroundOn } from './playground.test-helper.ts';
@@ -113,6 +115,18 @@ it.each([3, 5])(
     expect(screenOf(reopen(playground).copy)).toEqual(screenOf(playground));
   },
 );
+
+it('each story that a reader continues by hand has the same screen from its link', async () => {
+  const stories: readonly AnyStory[] = JSON.parse(await recordedStories());
+  const told = stories.filter((story) => 'schedule' in story);
+  expect(told.length).toBeGreaterThan(10);
+  for (const { id, schedule } of told) {
+    const playground = playgroundOn(reference);
+    playground.open(schedule);
+    watch(playground, 8);
+    expect(screenOf(reopen(playground).copy), id).toEqual(screenOf(playground));
+  }
+});
 
 describe('on another Raft', () => {
   it('names the first action that differs, also after a reload, until the user goes on', async () => {

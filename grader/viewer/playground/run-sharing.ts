@@ -63,9 +63,8 @@ export class RunSharing {
 
   /** Opens the run of an address. Without one, the present run stays. */
   restore({ view, part, run }: ViewFields): void {
-    if (run === undefined) return;
     this.#playground.pictureKind.value = view === 'lanes' ? 'lanes' : 'ring';
-    if (run === this.packed.peek().field) return;
+    if (run === undefined || run === this.packed.peek().field) return;
     try {
       const schedule = unpackRun(run);
       this.open(schedule);
