@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { AppliedCourse } from '../grade/course/applied-course.ts';
 import { parseCourse } from '../grade/course/read.ts';
-import { differences, manifestOf, manifestText, readManifest, scoringOf } from './manifest.ts';
+import { differences, manifestOf, manifestText, scoringOf } from './manifest.ts';
+import { readManifest } from './upgrade/manifest.ts';
 
 const plain = manifestOf({
   kit: { version: '0.4.0', hash: 'abc', node: 'v20.19.0' },

@@ -6,18 +6,14 @@
 
 import { createHash, scryptSync } from 'node:crypto';
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
-import { isRecord } from '../base/objects.ts';
 import type { Kit } from '../grade/kit.ts';
 import { privateHash } from '../grade/private/load.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/launch/level.ts';
-import { type FileContent, readJson } from '../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../trace/schemas.ts';
-import { ClassError } from './class-error.ts';
 import type { ClassSource } from './intake/cohort.ts';
-import { MANIFEST_VERSION, upgradedManifest } from './upgrade/manifest.ts';
 
 /**
  * The submissions that a regrade grades again: the changed ones (`latest`), or those plus any that lost points
@@ -70,7 +66,10 @@ const SCHEMA = {
 
 export type Manifest = Readonly<JTDDataType<typeof SCHEMA>>;
 
-const isManifest = new Ajv(OWN_SCHEMA).compile<Manifest>(SCHEMA);
+/** The version that the kit writes. `upgrade/manifest.ts` reads all versions. */
+export const MANIFEST_VERSION = 3;
+
+export const isManifest = new Ajv(OWN_SCHEMA).compile<Manifest>(SCHEMA);
 
 export function manifestOf(
   grading: {
@@ -138,22 +137,6 @@ export function saltHash(salt: string): string {
 
 export function manifestText(manifest: Manifest): string {
   return `${JSON.stringify(manifest, null, 2)}\n`;
-}
-
-/** @param file - The path for the error message. */
-export function readManifest(content: FileContent, file: string): Manifest {
-  try {
-    const stored = readJson(content);
-    const version = isRecord(stored) ? Number(stored['version']) : 0;
-    const isKnown = isRecord(stored) && version >= 1 && version <= MANIFEST_VERSION;
-    const document = isKnown && upgradedManifest({ ...stored, version });
-    if (isManifest(document)) return document;
-  } catch {
-    // Invalid JSON is reported below.
-  }
-  throw new ClassError(
-    `${file} is not the manifest of a grading; name a folder that \`raft-lab class grade\` wrote`,
-  );
 }
 
 /** The hash of the other kit whose grades a regrade may have reused; `null` if one kit gave all grades. */

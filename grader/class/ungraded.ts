@@ -1,7 +1,7 @@
 /**
  * The submissions of a results folder that have no grade yet, after a fault or an interruption.
  *
- * `ungraded.txt` has their names, and decides who waits. `ungraded.json` adds the people; folders of 0.6.0 lack it.
+ * `ungraded.txt` has their names, and decides who waits. `ungraded.json` adds the people, if the folder has it.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -104,7 +104,7 @@ export async function ungradedWork(from: ResultsDirectory): Promise<readonly Cla
     });
 }
 
-/** True for an interrupted grading that does not say who waits, such as one of 0.6.0. */
+/** True for an interrupted grading that does not say who waits. */
 export async function hasUnknownGaps({ path }: ResultsDirectory): Promise<boolean> {
   const names = await namesIn(path);
   return !names.includes('grades.csv') && !names.includes(UNGRADED);

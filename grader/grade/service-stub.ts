@@ -1,7 +1,7 @@
 /**
  * Recognizes the skeleton's service in TypeScript (lab 3), if the student has not touched it.
  *
- * Release 0.6.0 also gave these files to students who write Go. The grader must then take their service in Go.
+ * A student who writes Go can have these files too. The grader must then take their service in Go.
  */
 import { checksumOf } from '../sandbox/files/contract.ts';
 

@@ -1,16 +1,29 @@
-/** Upgrades the `manifest.json` of any release. The caller validates the result. */
+/** Reads the `manifest.json` of any release as today's manifest. */
+import { isRecord } from '../../base/objects.ts';
+import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
+import { ClassError } from '../class-error.ts';
+import { isManifest, MANIFEST_VERSION, type Manifest } from '../manifest.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
 
-type StoredManifest = { readonly version: number };
-
-const CHAIN: UpgradeChain<StoredManifest> = [
+const CHAIN: UpgradeChain<{ readonly version: number }> = [
   unchanged, // Version 2 adds `course` and `privateHash`.
   (manifest) => ({ courseFile: null, replaces: [], ...manifest }), // Version 3 adds the links within a term.
 ];
 
-/** The version that the kit writes. */
-export const MANIFEST_VERSION = CHAIN.length + 1;
-
-export function upgradedManifest(stored: StoredManifest): StoredManifest {
-  return upgrade(stored, CHAIN);
+/** @param file - The path for the error message. */
+export function readManifest(content: FileContent, file: string): Manifest {
+  const advice = 'name a folder that `raft-lab class grade` wrote';
+  const refusal = new ClassError(`${file} is not the manifest of a grading; ${advice}`);
+  let stored: unknown;
+  try {
+    stored = readJson(content);
+  } catch (error) {
+    throw error instanceof JsonError ? refusal : error;
+  }
+  if (!isRecord(stored)) throw refusal;
+  const version = Number(stored['version']);
+  const isKnown = version >= 1 && version <= MANIFEST_VERSION;
+  const manifest = isKnown ? upgrade({ ...stored, version }, CHAIN) : null;
+  if (!isManifest(manifest)) throw refusal;
+  return manifest;
 }

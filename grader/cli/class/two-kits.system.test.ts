@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { manifestText, readManifest, regradeOf } from '../../class/manifest.ts';
+import { manifestText, regradeOf } from '../../class/manifest.ts';
+import { readManifest } from '../../class/upgrade/manifest.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { Term } from './term.test-helper.ts';
 
