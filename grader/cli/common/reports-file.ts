@@ -9,6 +9,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { RunReport } from '../../class/formats/test-result.ts';
 import { OutputFile } from '../../output/file.ts';
+import { readJson } from '../../trace/saved-json.ts';
 
 export function reportsFileOf(resultsFile: string): string {
   return `${resultsFile}.reports`;
@@ -40,7 +41,7 @@ export function readReports(resultsFile: string): readonly RunReport[] {
 }
 
 function hashOf(resultsFile: string, reports: unknown): string {
-  const results: unknown = JSON.parse(readFileSync(resultsFile, 'utf8'));
+  const results = readJson(readFileSync(resultsFile));
   const text = JSON.stringify([results, reports]);
   return createHash('sha256').update(text).digest('hex');
 }

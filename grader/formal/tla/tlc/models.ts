@@ -70,7 +70,7 @@ export async function modelNames(spec: string): Promise<readonly string[]> {
 
 /** Returns the weakenings of `Raft.tla`. */
 export async function readWeakenings(spec: string): Promise<readonly Weakening[]> {
-  return JSON.parse(await readFile(join(spec, 'weakenings', 'weakenings.json'), 'utf8'));
+  return JSON.parse(decodeText(await readFile(join(spec, 'weakenings', 'weakenings.json'))));
 }
 
 /** Returns the weakenings of `Service.tla`; none if the folder specifies only Raft. */
@@ -84,7 +84,7 @@ export function readExtensionWeakenings(spec: string): Promise<readonly Weakenin
 }
 
 async function readTable(file: string): Promise<readonly Weakening[]> {
-  return existsSync(file) ? JSON.parse(await readFile(file, 'utf8')) : [];
+  return existsSync(file) ? JSON.parse(decodeText(await readFile(file))) : [];
 }
 
 /** The specification that a model checks, by the start of its name. It is empty for plain Raft. */

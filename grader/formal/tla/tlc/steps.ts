@@ -6,6 +6,7 @@
  * adds it to them.
  */
 import { existsSync, readFileSync } from 'node:fs';
+import { decodeText } from '../../../base/decode.ts';
 import { type Place, specError } from '../error.ts';
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
 import { blanked } from '../syntax/source.ts';
@@ -45,7 +46,7 @@ export interface RelationStep {
 /** Returns the rows of `steps.json`; none if the folder lacks it. */
 export function readRelations(spec: string): readonly Relation[] {
   const path = specFile(spec, STEPS_FILE);
-  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : [];
+  return existsSync(path) ? JSON.parse(decodeText(readFileSync(path))) : [];
 }
 
 /** Returns the steps that the row does not list. Other arguments or guards make a step a new one. */
