@@ -112,6 +112,16 @@ describe('spec', () => {
     expect([code, text]).toEqual([1, expect.stringContaining('npx raft-lab spec tlc NeverLearns')]);
   });
 
+  it('ends a check of several models with those that failed or need TLC', async () => {
+    const { code, text } = await raftLab('spec', 'MCEnd', 'MCSmall', '--folder', folder);
+    expect(text.trimEnd().split('\n').at(-1)).toBe(
+      `Left to check with TLC: npx raft-lab spec tlc MCEnd --folder ${folder}`,
+    );
+    expect(code).toBe(1);
+    const stopped = await raftLab('spec', 'MCEnd', 'MCSmall', '--folder', folder, '--states', '3');
+    expect(stopped.text).toMatch(/\nFailed: MCEnd, MCSmall\.\s*$/);
+  });
+
   it('ends the default check at the first failure', async () => {
     const { code, text } = await raftLab('spec', '--folder', folder, '--states', '3');
     expect(text).toMatch(/^FAIL {2}MCEnd\nThe search stopped at the limit of 3 states/);

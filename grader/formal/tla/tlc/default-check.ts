@@ -4,8 +4,10 @@
  * Most models are searched through all their states. A wide model, such as `MCWide`, has too many, so it is checked
  * with random walks. A job is a model's root module with its configuration.
  */
+
+import { existsSync } from 'node:fs';
 import type { Walks } from '../check/check.ts';
-import { type Job, modelJob, modelNames } from './models.ts';
+import { type Job, modelJob, modelNames, specFile } from './models.ts';
 
 /** A job of the default check. */
 export interface DefaultJob {
@@ -114,12 +116,11 @@ const ASSUMPTIONS = 'MCLogs';
 export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> {
   const models = await modelNames(spec);
   const ordered = [...ORDER, ...EXTENSIONS, ...SERVICE].map(plannedJob);
+  // In another specification, a model such as `MCLarge` only shares its name with one of the kit.
+  const isOfKit = existsSync(specFile(spec, 'MCRaft.tla'));
+  const leftOut = isOfKit ? [...LONG, BROKEN, ASSUMPTIONS] : [];
   const others = models
-    .filter(
-      (name) =>
-        ![...LONG, BROKEN, ASSUMPTIONS].includes(name) &&
-        ordered.every(({ model }) => model !== name),
-    )
+    .filter((name) => !leftOut.includes(name) && ordered.every(({ model }) => model !== name))
     .map((model) => ({ model, walks: null }));
   const all = [...ordered.filter(({ model }) => models.includes(model)), ...others];
   return await Promise.all(
