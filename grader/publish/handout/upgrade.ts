@@ -12,9 +12,12 @@ import { GO_LAB_TESTS, textOf } from './go-tests.ts';
 /** An older folder has these pages directly in `docs/`. */
 const MOVED_PAGES = ['glossary', 'real-cluster', 'service-trace-format', 'trace-format'];
 
+/** The deleted helpers of lab 2T. In a folder without the first, the second may be a student's own. */
+const OLD_HELPERS = ['labs/old-names.ts', 'labs/puppets.ts'] as const;
+
 /**
- * Returns the files that an update deletes, unless it writes them again: the moved pages, and the contract in Go. Go
- * compiles every file of a folder, so a leftover file of an earlier contract would break the new one.
+ * Returns the files that an update deletes, unless it writes them again: the moved pages, the old helpers, and the
+ * contract in Go. Go compiles every file of a folder, so a leftover file of an earlier contract would break the new one.
  */
 export async function obsoleteFiles(out: string): Promise<readonly string[]> {
   const folder = 'skeleton/contract';
@@ -22,6 +25,7 @@ export async function obsoleteFiles(out: string): Promise<readonly string[]> {
   return [
     ...names.filter((name) => name.endsWith('.go')).map((name) => `${folder}/${name}`),
     ...MOVED_PAGES.map((name) => `docs/${name}.md`),
+    ...(existsSync(join(out, OLD_HELPERS[0])) ? OLD_HELPERS : []),
   ];
 }
 
