@@ -2,7 +2,7 @@
  * The test subjects of lab 2T: the Rafts on which students run their own scenarios. The scenarios should expose the
  * wrong ones and must not reject the correct ones.
  *
- * The subjects are plain data. `grader/mutants/test-subjects.ts` makes them from the model solution of lab 2B.
+ * The subjects are plain data. `publish/handout/lab-2t/subjects.ts` makes them from the model solution of lab 2B.
  * Students get them as one file of minified code.
  */
 

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import type { FileMap } from '../../output/folder.ts';
-import { checksumOf } from '../../sandbox/files/contract.ts';
+import { COMMENT, checksumOf } from '../../sandbox/files/contract.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { filesOf } from './files.ts';
 import handedOut from './skeleton-checksums.json' with { type: 'json' };
@@ -64,10 +64,24 @@ export async function wholeSkeleton(): Promise<FileMap> {
   return new Map([...(await skeletonIn('typescript')), ...(await kitGoModule(GO_FOLDER))]);
 }
 
-/** The checksum of each file, by its path. Comments do not count. */
+/** The checksum of each file, by its path. A comment counts only if it looks like code. */
 export function stubChecksums(skeleton: FileMap): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    [...skeleton].map(([path, text]) => [path, checksumOf(`${text}`).slice(0, 12)]),
+    [...skeleton].map(([path, text]) => [path, checksumOf(uncommented(`${text}`)).slice(0, 12)]),
+  );
+}
+
+/** A line that ends a statement or a block, assigns, or returns. */
+const CODE_LINE = /[;{}]\s*$|[ :]= |^\W*return\b/;
+
+/** Keeps only those lines of the comments that look like code, because an answer in a comment is still an answer. */
+function uncommented(text: string): string {
+  return text.replace(COMMENT, (comment) =>
+    comment
+      .replace(/\/\/|\/\*|\*\//g, '')
+      .split('\n')
+      .filter((line) => CODE_LINE.test(line))
+      .join('\n'),
   );
 }
 

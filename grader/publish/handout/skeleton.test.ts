@@ -20,6 +20,10 @@ it.each([
   ['skeleton/service/reads.ts', /return notWrittenYet.*/, 'return 0;'],
   ['skeleton/Specify.tla', /== NotWrittenYet/, '== TRUE'],
   ['skeleton/go/log.go', /^\t.*NotWrittenYet\(.*/im, 'return 0'],
+  ['skeleton/log.ts', /return notWrittenYet/, '// return state.log.length;\n$&'],
+  ['skeleton/log.ts', /return notWrittenYet/, '/* const last = log.at(-1); */ $&'],
+  ['skeleton/go/log.go', /^\t.*NotWrittenYet\(/im, '\t// return len(s.Log)\n$&'],
+  ['skeleton/go/log.go', /^\t.*NotWrittenYet\(/im, '\t/*\n\ts.Log = nil\n\t*/\n$&'],
   ['skeleton/my-raft.ts', /^/, 'export const mine = 1;'],
 ])('an answer in %s is found', (path, stub, answer) => {
   expect(changedBy(path, stub, answer)).toEqual([path]);
