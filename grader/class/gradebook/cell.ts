@@ -89,16 +89,26 @@ export function decideCell(
     return doubtful({ ...ABOVE_MAXIMUM, detail: `${grade} of ${maximum}` });
   if (entry.isLocked) return doubtful(LOCKED);
   if (text === '' || entry.isReplaced) return { column, kind: 'new', grade };
-  // The points that the first lab needs, so that the grade equals the entry.
-  const [first] = labs.filter(({ isExtraCredit }) => !isExtraCredit);
-  const needed = ((value ?? NaN) * possible) / maximum - points + Number(first?.points);
-  const correction =
-    needed > -0.005 ? `; keep it with ${first?.id},=${Number(Math.abs(needed).toFixed(2))}` : '';
+  const isReachable = value !== undefined && (excess !== 'cap' || value <= maximum);
+  const rows = isReachable ? correctionsFor(labs, (value * possible) / maximum - points) : [];
   return doubtful({
     cause: OTHER_ENTRY,
     remedy: 'To keep an entry, add that correction. To import the new grades, add',
-    detail: `${text} there, ${grade} here${correction}`,
+    detail: `${text} there, ${grade} here${rows.length > 0 ? `; keep it with ${rows.join(' and ')}` : ''}`,
   });
+}
+
+/** Returns the corrections, such as `2A,=80`, that change the sum of some labs. No lab can fall below 0. */
+function correctionsFor(labs: readonly LabAccount[], change: number): readonly string[] {
+  const rows: string[] = [];
+  let rest = change;
+  for (const lab of labs) {
+    const points = Number(lab.points);
+    const set = Math.max(0, Number((points + rest).toFixed(2)));
+    if (set !== points) rows.push(`${lab.id},=${set}`);
+    rest = Math.min(0, points + rest);
+  }
+  return rows;
 }
 
 const USE_EXPORT = "Import these grades into Moodle's gradebook, with --export <csv>.";

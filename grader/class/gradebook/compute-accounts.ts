@@ -16,7 +16,7 @@ import { listedFor } from '../uploads.ts';
 import type { Account, AccountStep, LabAccount } from './account.ts';
 import { withBestAttempts } from './best-attempt.ts';
 import { afterCorrections, assignCorrections } from './corrections.ts';
-import { ownDueDate, readDueDates, readExtensions } from './due-dates.ts';
+import { type DueDates, ownDueDate, readDueDates, readExtensions } from './due-dates.ts';
 import type { Facts } from './facts.ts';
 import type { GradedClass } from './grading.ts';
 import { afterLateDays, type StudentCalendar } from './late.ts';
@@ -30,6 +30,7 @@ import {
   doubtAboutDueDate,
   doubtAboutUpload,
 } from './upload-doubts.ts';
+import { doubtAboutNewer } from './upload-time.ts';
 
 /** Everything that the grades depend on. */
 export interface Gradebook extends Scoring {
@@ -62,6 +63,7 @@ export function accountsOf(book: Gradebook, facts: Facts): readonly Account[] {
   const correctionsOf = assignCorrections(book.corrections, { students, gradings }, facts);
   const term: TermContext = {
     book,
+    dates,
     rowsOf,
     checkAbsence: absenceCheck(students, gradings),
     extraCredit: columns.flatMap(({ extraCredit = [] }) => extraCredit),
@@ -96,6 +98,7 @@ export function accountsOf(book: Gradebook, facts: Facts): readonly Account[] {
 /** The facts that all students share. */
 interface TermContext {
   readonly book: Gradebook;
+  readonly dates: DueDates;
   readonly rowsOf: (student: Student, grading: GradedClass) => readonly ListedUpload[];
   readonly checkAbsence: AbsenceCheck;
   readonly extraCredit: readonly string[];
@@ -154,13 +157,25 @@ function beginLab(
   if (draft?.isDraft)
     steps.unshift({ kind: 'draft', text: 'The upload is a draft.', source: draft.source });
 
+  const due = term.dates.get(id);
   const doubts =
     work !== null && upload !== null
-      ? [doubtAboutUpload(work, upload, points)]
+      ? [
+          doubtAboutUpload(work, upload, points),
+          // A newer upload can have better code.
+          points < possible
+            ? doubtAboutNewer({ work, record: upload, rows: calendar.rowsOf(work) }, due?.zone)
+            : null,
+        ]
       : gradings.map((one) => term.checkAbsence(student, one, term.rowsOf(student, one)));
+  // An upload for several labs can be meant only for the one that is due first.
+  const isForEarlierDate = work?.grading.labs.some(
+    (lab) => (term.dates.get(lab)?.time ?? Infinity) < (due?.time ?? -Infinity),
+  );
+  const isHandedIn = upload !== null && !isForEarlierDate;
   const doubt =
     doubts.find((one) => one !== null) ??
-    doubtAboutDueDate(calendar.dueIn(id), { now: book.now, hasUpload: upload !== null });
+    doubtAboutDueDate(calendar.dueIn(id), { now: book.now, hasUpload: isHandedIn });
   const isExtraCredit = term.extraCredit.includes(id);
   return {
     id,

@@ -46,9 +46,9 @@ export function readDueDates(
   const graded = gradings.flatMap(({ labs }) => labs);
   const inCourse = (lab: string) => course?.labs.find(({ id }) => id === lab)?.due ?? undefined;
   const replaced = graded.filter((lab) => policy?.due?.[lab] === undefined);
-  if (due !== undefined && new Set(replaced.flatMap((lab) => inCourse(lab) ?? [])).size > 1) {
+  if (due !== undefined && new Set(replaced.map(inCourse)).size > 1) {
     throw new ClassError(
-      `--due gives one date to labs that have different ones in ${course?.file}; change the date there, and leave out --due`,
+      `--due gives one date to labs that have different ones in ${course?.file}; write each date there, and leave out --due`,
     );
   }
   const dates = new Map<string, DueDate>();

@@ -70,9 +70,12 @@ export function afterLateDays(
       const { text } = lateLoss({ days, points: pointsLost(claim.points, percent) });
       steps.push({ kind: 'late', text, source: policy.file, points });
     }
+    // With an uncertain time, the points can be certain only because the budget would pay for the later one.
+    const mayCostPoints = pointsKept(claim.points, percentKept(policy, claim.daysMost)) < points;
+    const needsBudget = share.used > 0 || mayCostPoints;
     const doubt =
       doubtAboutTime(claim, share, policy) ??
-      (share.used > 0 ? doubtAboutBudget(claim, open, rules) : null) ??
+      (needsBudget ? doubtAboutBudget(claim, open, rules) : null) ??
       (points < claim.points ? doubtAboutAttempt(claim, labs, rules) : null);
     return { ...lab, steps, points: doubt ?? points, days, percent };
   });
@@ -97,12 +100,10 @@ function countLateDays(
 }
 
 function doubtAboutTime(
-  { account, points, days, daysMost, span, ownDue: { unreadable } }: LateLab,
+  { points, days, daysMost, span, ownDue: { unreadable } }: LateLab,
   { taken }: BudgetShare,
   policy: LatePolicy,
 ): Doubt | null {
-  // A newer upload can also have better code.
-  if (span.isOutdated && points < account.possible) return span.doubt;
   const budget = (policy.budgetDays ?? 0) - taken;
   const [most, least] = [days, daysMost].map((count) =>
     pointsKept(points, percentKept(policy, count, budget)),

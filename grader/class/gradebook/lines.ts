@@ -8,7 +8,7 @@ import { isSamePerson } from '../intake/people.ts';
 import { printable } from '../intake/unreadable.ts';
 import type { ClassList, ListedRow } from '../lists/class-list.ts';
 import { grouped, hasOtherNumber, matchRows } from '../lists/match-rows.ts';
-import { type Account, isAbsent } from './account.ts';
+import { type Account, isAbsent, type LabAccount } from './account.ts';
 import {
   type BookCell,
   type BookColumn,
@@ -16,7 +16,6 @@ import {
   decideCell,
   type ExcessRule,
   isExempt,
-  labsIn,
 } from './cell.ts';
 import { type Doubt, regradeCommand } from './doubt.ts';
 import type { Facts } from './facts.ts';
@@ -73,37 +72,29 @@ export function linesOf<Column extends BookColumn>(
   const { file } = sheet.list.layout;
   const places = placeStudents(all, sheet.list);
   const placed = new Set(places.map(({ account }) => account));
-  const hasUpload = (account: Account | undefined, column: BookColumn): boolean =>
-    !isAbsent(labsIn(account, column));
+  const labs = sheet.columns.flatMap((column) => column.labs);
 
-  // An upload without a row holds back the rows without an upload, unless their ids show other people.
-  const unplaced = all.filter(
-    (one) => !placed.has(one) && sheet.columns.some((column) => hasUpload(one, column)),
+  // An upload without a row holds back the rows without an upload for its lab, unless their ids show other people.
+  const unplaced = all.filter((one) => !placed.has(one) && labs.some((lab) => hasUpload(one, lab)));
+  const vacant = places.filter(({ account }) => labs.some((lab) => lacksUpload(account, lab)));
+  const homeless = unplaced.filter((one) =>
+    vacant.some((place) => labs.some((lab) => mayOwn(place, one, lab))),
   );
-  const vacant = places.filter(({ account }) =>
-    sheet.columns.some((column) => !hasUpload(account, column)),
-  );
-  const homeless = new Set(unplaced.filter((one) => vacant.some((place) => mayOwn(place, one))));
-  const groups = places.flatMap(({ row, account }) =>
-    account !== undefined && isOfUnknownGroup({ people: [row.person], exported: [account.person] })
-      ? account
-      : [],
-  );
-  const noRow = (column: BookColumn): Doubt => ({
+  const labsOfGroups = labs.filter((lab) => places.some((place) => hasGroupUpload(place, lab)));
+  const gradingOf = (lab: string | undefined): GradedClass | undefined =>
+    gradings.find((one) => one.labs.some((id) => id === lab));
+  const noRow = (lab: string | undefined): Doubt => ({
     cause: `An upload has no certain row in ${file}. It holds back the students who may be its owners.`,
-    remedy: `Remove the upload if it is from nobody in the class, or add its owner's ids to the class list. Then run ${regradeCommand(gradingOf(column)?.path ?? '', '--whole-class')}`,
+    remedy: `Remove the upload if it is from nobody in the class, or add its owner's ids to the class list. Then run ${regradeCommand(gradingOf(lab)?.path ?? '', '--whole-class')}`,
   });
-  const gradingOf = ({ labs }: BookColumn): GradedClass | undefined =>
-    gradings.find((one) => one.labs.some((lab) => labs.includes(lab)));
-  const doubtAboutRow = (place: RowPlace, column: BookColumn): Doubt | undefined => {
-    if (hasUpload(place.account, column)) return undefined;
-    // A correction that sets the points counts as an upload here, so it settles this doubt.
-    if ([...homeless].some((one) => hasUpload(one, column) && mayOwn(place, one)))
-      return noRow(column);
-    const grading = gradingOf(column);
-    if (place.account !== undefined || grading === undefined) return undefined;
+  const doubtAboutRow = (place: RowPlace, lab: string): Doubt | undefined => {
+    if (!lacksUpload(place.account, lab)) return undefined;
+    if (homeless.some((one) => mayOwn(place, one, lab))) return noRow(lab);
+    // The account has the doubts about a student whom the grading knows.
+    const grading = gradingOf(lab);
+    if (labOf(place.account, lab)?.work || grading === undefined) return undefined;
     if (mayLackStudents(grading)) return incompleteGrading(grading);
-    if (!groups.some((one) => hasUpload(one, column))) return undefined;
+    if (!labsOfGroups.includes(lab)) return undefined;
     return {
       cause: 'These students have no upload, but some uploads seem to be from groups.',
       remedy: `Take Canvas's list of groups as the class list, and run ${regradeCommand(grading.path)}`,
@@ -117,7 +108,7 @@ export function linesOf<Column extends BookColumn>(
         ...sheet.entryOf(row, column),
         text: joinEntries([row, ...repeats].map((one) => sheet.entryOf(one, column).text)),
         isReplaced: account !== undefined && replaced.has(account.id),
-        doubt: doubtAboutRow(place, column),
+        doubt: column.labs.map((lab) => doubtAboutRow(place, lab)).find(Boolean),
       };
       return decideCell(account, column, { entry, excess });
     });
@@ -125,13 +116,13 @@ export function linesOf<Column extends BookColumn>(
   });
   facts.list(
     `Graded, but not in ${file}`,
-    unplaced.filter((one) => !homeless.has(one)).map(({ id }) => printable(id)),
+    unplaced.filter((one) => !homeless.includes(one)).map(({ id }) => printable(id)),
   );
-  const waiting = [...homeless].map((account): BookLine => {
+  const waiting = homeless.map((account): BookLine => {
     const cells = sheet.columns.map((column) => ({
       column,
       kind: 'doubt' as const,
-      doubt: noRow(column),
+      doubt: noRow(column.labs.find((lab) => hasUpload(account, lab)) ?? column.labs[0]),
     }));
     return { name: `the upload ${account.id}`, account, row: undefined, cells };
   });
@@ -148,9 +139,31 @@ interface RowPlace {
   readonly account: Account | undefined;
 }
 
-/** True unless an id shows that an upload is not from the student of a row. */
-function mayOwn({ row: { person }, candidates }: RowPlace, upload: Account): boolean {
-  if (candidates.includes(upload)) return true;
+function labOf(account: Account | undefined, lab: string): LabAccount | undefined {
+  return account?.labs.find(({ id }) => id === lab);
+}
+
+function hasUpload(account: Account, lab: string): boolean {
+  return !isAbsent(account.labs.filter(({ id }) => id === lab));
+}
+
+/** True if a lab adds 0 because nothing was handed in, and no correction has settled that. */
+function lacksUpload(account: Account | undefined, id: string): boolean {
+  const lab = labOf(account, id);
+  return lab === undefined || (!lab.isSettled && lab.steps.some(({ kind }) => kind === 'missing'));
+}
+
+/** True if the upload of a row for a lab has the student's id, but the name of a group. */
+function hasGroupUpload({ row, account }: RowPlace, lab: string): boolean {
+  const person = labOf(account, lab)?.work?.person;
+  return person !== undefined && isOfUnknownGroup({ people: [row.person], exported: [person] });
+}
+
+/** True if a row lacks an upload for a lab, and no id shows that this one is from somebody else. */
+function mayOwn(place: RowPlace, upload: Account, lab: string): boolean {
+  if (!hasUpload(upload, lab) || !lacksUpload(place.account, lab)) return false;
+  if (place.candidates.includes(upload)) return true;
+  const { person } = place.row;
   // Here both participant numbers are those of one assignment.
   const { moodle = person.moodle } = upload.person;
   return (person.moodle ?? moodle) === moodle && !areTwoPeople(upload, { id: '', person });

@@ -57,7 +57,7 @@ export function doubtAboutDueDate(
 export function incompleteGrading({ path, isWhole }: GradedClass): Doubt {
   return {
     cause: `The grading in ${path} is not complete.`,
-    remedy: `Finish it with class grade --resume --out ${shellWord(path)}${isWhole ? '' : ', or join its shards with class merge'}.`,
+    remedy: `Repeat its class grade or class regrade with --resume --out ${shellWord(path)}${isWhole ? '' : ', or join its shards with class merge'}.`,
   };
 }
 

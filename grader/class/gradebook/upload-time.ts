@@ -17,10 +17,13 @@ import type { ListedUpload } from './listed-times.ts';
 import { fileOf, type StudentWork } from './students.ts';
 
 /** A time of an upload, as one source states it. */
-export interface StatedTime {
+interface WrittenTime {
   readonly text: string;
   /** The file and the line. */
   readonly source: string;
+}
+
+export interface StatedTime extends WrittenTime {
   /** In milliseconds. */
   readonly time: number;
 }
@@ -33,8 +36,6 @@ export interface TimeSpan {
   readonly stated?: StatedTime | undefined;
   /** The doubt if the two ends give different points. */
   readonly doubt: Doubt;
-  /** True if the platform has a newer upload than the graded one. */
-  readonly isOutdated?: boolean;
 }
 
 export interface UploadSources {
@@ -46,8 +47,10 @@ export interface UploadSources {
 /** @param ownDue - The student's due date after any extension, in milliseconds. */
 export function timeSpanOf(sources: UploadSources, due: DueDate, ownDue: number): TimeSpan {
   const { work, record } = sources;
-  const recorded = recordedTimes(sources, due);
-  const { graded, unclear, newer } = listedTimes(sources, due, ownDue);
+  const recorded = recordedUploads(sources).map(({ text, source }) =>
+    readStated(text, source, due),
+  );
+  const { graded, unclear } = listedTimes(sources, due, ownDue);
   const all = [...recorded, ...graded].sort((one, other) => one.time - other.time);
   const [first, last] = [all[0], all.at(-1)];
   const regrade = regradeCommand(work.grading.path);
@@ -62,7 +65,8 @@ export function timeSpanOf(sources: UploadSources, due: DueDate, ownDue: number)
     // A later upload has that time, or else an earlier one.
     const isUpperBound = bound !== undefined && record.previous?.submitted !== null;
     const latest = record.isLate === false ? -Infinity : isUpperBound ? bound.time : Infinity;
-    const remedy = `Name a list with the time of the graded upload: --submitted <list>. Moodle's worksheet is recorded with ${regrade}`;
+    const byHand = record.previous ? ` ${CHANGED_BY_HAND}` : '';
+    const remedy = `Name a list with the time of the graded upload: --submitted <list>.${byHand} Moodle's worksheet is recorded with ${regrade}`;
     return {
       earliest: -Infinity,
       latest,
@@ -71,16 +75,15 @@ export function timeSpanOf(sources: UploadSources, due: DueDate, ownDue: number)
         : doubt(NO_TIME, remedy, []),
     };
   }
-  const span = { earliest: first.time, latest: last.time, stated: first };
-  const [newest] = newer.filter(({ time }) => recorded.some((one) => time > one.time + MINUTE_MS));
-  if (newest !== undefined) {
-    const latest = Math.max(last.time, newest.time);
-    const remedy = `Download the submissions and the worksheet again, and run ${regrade}`;
-    return { ...span, latest, isOutdated: true, doubt: doubt(NEWER, remedy, [newest]) };
+  const earliest = record.isLate === false ? -Infinity : first.time;
+  const span = { earliest, latest: last.time, stated: first };
+  const newer = newerUpload(sources, due.zone);
+  if (newer !== undefined) {
+    const latest = Math.max(last.time, readStated(newer.text, newer.source, due).time);
+    return { ...span, latest, doubt: outdatedGrading(work, newer) };
   }
-  const correct = 'Correct the list of times, or download it again.';
-  if (record.isLate === false)
-    return { ...span, earliest: -Infinity, doubt: doubt(MARKED_PUNCTUAL, correct, [last]) };
+  const correct = `Correct the list of times. If the student has handed in again, run ${regrade}`;
+  if (record.isLate === false) return { ...span, doubt: doubt(MARKED_PUNCTUAL, correct, [last]) };
   if (record.isLate && last.time < firstDueDate(sources, due))
     return { ...span, latest: Infinity, doubt: doubt(MARKED_LATE, correct, [last]) };
   const remedy = `Leave out the list that is wrong. If the student has handed in again, run ${regrade}`;
@@ -89,32 +92,82 @@ export function timeSpanOf(sources: UploadSources, due: DueDate, ownDue: number)
 
 const NO_TIME = 'The time of the upload is unknown.';
 const OTHER_UPLOAD = 'The student has several uploads, and the listed time may be that of another.';
-const NEWER = 'The platform has a newer upload than the graded one.';
 const MARKED_PUNCTUAL = 'The platform marks the upload as on time, but its listed time is late.';
 const MARKED_LATE = 'The platform marks the upload as late, but its listed time is not.';
 const TWO_TIMES = 'The upload has two different times.';
 
+/** Changed code never takes the time of an earlier upload, so no list can date a repair. */
+const CHANGED_BY_HAND =
+  'If you have changed the upload yourself, set its points with a correction.';
+
 function otherUploadRemedy(isOfLaterUpload: boolean, regrade: string): string {
   return isOfLaterUpload
     ? 'Add a list with the time of the graded upload to --submitted, beside this one.'
-    : `Give --submitted both lists: from before and from after the new upload. On Moodle, record the new worksheet with ${regrade}`;
+    : `Give --submitted both lists: from before and from after the new upload. ${CHANGED_BY_HAND} On Moodle, record the new worksheet with ${regrade}`;
 }
 
-/** Returns the times in the record. A member of a group whom the class list gave none gets those of the partners. */
-function recordedTimes({ work, record }: UploadSources, due: DueDate): readonly StatedTime[] {
+/**
+ * Returns the times in the record that can be read. A member of a group whom the class list gave none gets those of
+ * the partners.
+ */
+function recordedUploads({ work, record }: UploadSources): readonly WrittenTime[] {
   const own = listedFor(record, work.person);
   const exported = { submitted: record.submitted, source: fileOf(work, 'submission.json') };
-  return [exported, ...(own?.submitted ? [own] : record.listed)].flatMap(({ submitted, source }) =>
-    submitted === null ? [] : readStated(submitted, source, due),
+  return [exported, ...(own?.submitted ? [own] : record.listed)].flatMap(
+    ({ submitted: text, source }) =>
+      text === null || Number.isNaN(minuteOf(text)) ? [] : { text, source },
   );
+}
+
+/**
+ * Returns an upload on the platform that is newer than the graded one, and that no grading has seen.
+ *
+ * @param zone - The time zone of the times that state none.
+ */
+function newerUpload(sources: UploadSources, zone?: string): WrittenTime | undefined {
+  const { work, record, rows } = sources;
+  const { unseen = null, source = '' } = listedFor(record, work.person) ?? {};
+  if (unseen === null && rows.length === 0) return undefined;
+  const minute = (text: string | null): number => minuteOf(text, zone);
+  const recorded = recordedUploads(sources).map(({ text }) => minute(text));
+  const isAfterRecorded = (text: string | null): boolean =>
+    recorded.some((one) => minute(text) > one + 1);
+  const isNewer = ({ submitted, dues = [], list }: ListedUpload): boolean => {
+    if (recorded.length > 0) return list.isWorksheet === true && isAfterRecorded(submitted);
+    // Canvas's download has no times. But an upload that was on time is not the one in its report of late work.
+    const isLate = dues.length > 0 && dues.every((due) => minute(submitted) > minute(due));
+    return record.isLate === false && isLate;
+  };
+  const listed = rows.flatMap((row) => {
+    const { submitted: text } = row;
+    const isUnseen = text !== null && isNewer(row) && uploadAt(record, text, zone) === 'graded';
+    return isUnseen ? { text, source: row.source } : [];
+  });
+  const all =
+    unseen !== null && isAfterRecorded(unseen) ? [...listed, { text: unseen, source }] : listed;
+  return all.sort((one, other) => minute(one.text) - minute(other.text)).at(-1);
+}
+
+/** Doubts an upload if the platform has a newer one. */
+export function doubtAboutNewer(sources: UploadSources, zone?: string): Doubt | null {
+  const newer = newerUpload(sources, zone);
+  return newer === undefined ? null : outdatedGrading(sources.work, newer);
+}
+
+function outdatedGrading({ grading }: StudentWork, { text, source }: WrittenTime): Doubt {
+  return {
+    cause: 'The platform has a newer upload than the graded one.',
+    remedy: `Download the submissions and their list again, and run ${regradeCommand(grading.path)}`,
+    detail: `${text} (${source})`,
+  };
 }
 
 /** Sorts the listed times by the upload that they belong to. In each list, the student's latest time counts. */
 function listedTimes(
-  { work, record, rows }: UploadSources,
+  { record, rows }: UploadSources,
   due: DueDate,
   ownDue: number,
-): Readonly<Record<'graded' | 'unclear' | 'newer', readonly StatedTime[]>> {
+): Readonly<Record<'graded' | 'unclear', readonly StatedTime[]>> {
   const latestFirst = rows
     .flatMap(({ submitted: text, source, list }) => {
       if (text === null) return [];
@@ -129,17 +182,12 @@ function listedTimes(
   );
   const graded = times.filter(({ upload }) => upload === 'graded');
   const unclear = times.filter(({ upload }) => upload === 'unclear');
-  const { unseen = null, source = '' } = listedFor(record, work.person) ?? {};
-  const newer = [
-    ...graded.filter(({ list }) => list.isWorksheet),
-    ...(unseen === null ? [] : [readStated(unseen, source, due)]),
-  ];
   // If two lists have the times of both uploads, their order tells which is which.
   const [later, earlier] = [unclear[0], unclear.at(-1)];
   const hasOneOther = record.later.length + (record.previous === undefined ? 0 : 1) === 1;
   if (!hasOneOther || !later || !earlier || later.time - earlier.time < MINUTE_MS)
-    return { graded, unclear, newer };
-  return { graded: [record.previous === undefined ? earlier : later], unclear: [], newer };
+    return { graded, unclear };
+  return { graded: [record.previous === undefined ? earlier : later], unclear: [] };
 }
 
 /** Reads a time. An unclear second or hour counts for the student. */

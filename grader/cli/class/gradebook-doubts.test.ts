@@ -18,11 +18,11 @@ Points Possible,,,,,20,20
 
   function gradebook(
     times: string,
-    { lab = '2A', course = COURSE, isLate = true, more = [''] } = {},
+    { lab = '2A', course = COURSE, isLate = true, more = [''], error = '' } = {},
   ) {
     const term = new Term();
     const submissions = [
-      { id: 'eve', people: [eve], isLate },
+      { id: 'eve', people: [eve], isLate, error },
       { id: 'hal', people: [hal], unreadable: NOTHING },
     ];
     return term.gradebook(
@@ -105,6 +105,23 @@ Points Possible,,,,,20,20
   ])('the report %j gives the exit code %d', async (rows, code, grade) => {
     const outcome = await gradebook(report(...rows));
     expect([outcome.code, outcome.grades['eve']], outcome.text).toEqual([code, grade]);
+  });
+
+  it('a new upload on a free late day is a doubt if the graded one has lost points', async () => {
+    const settings = { course: COURSE.replace('5 }', '5, freeDays: 2 }'), isLate: false };
+    const late = report(['Raft 2A', '1']);
+    expect((await gradebook(late, settings)).grades).toEqual({ eve: 20 });
+    const { grades, text } = await gradebook(late, { ...settings, error: 'Expected ;' });
+    expect(grades).toEqual({});
+    expect(text).toMatch(/a newer upload.*class regrade/s);
+  });
+
+  it('an uncertain time needs the earlier labs if only the budget makes it harmless', async () => {
+    const course = COURSE.replace('5 }', '5, budgetDays: 2 }');
+    const settings = { lab: '2B', course, isLate: false };
+    const { grades, text } = await gradebook('eve,2026-12-16 18:00', settings);
+    expect(grades).not.toHaveProperty('eve');
+    expect(text).toContain('Lab 2A has no results here');
   });
 
   it('a report of two quizzes is enough if nobody is late', async () => {
@@ -197,6 +214,26 @@ Participant 103,Cat Cole,"${status}",,20.00,"Thursday, 3 December 2026, 10:15 PM
       });
     },
   );
+
+  it('a newer upload is a doubt without a late policy too', async () => {
+    const course = COURSE.replace(/late.*/, '');
+    const broken = { error: 'raft.ts:1: Expected ;', submitted: '2026-11-30 10:00' };
+    const { code, text, file } = await gradebook({}, broken, course);
+    expect([code, file.includes('Cat')]).toEqual([3, false]);
+    expect(text).toMatch(/a newer upload.*class regrade/s);
+    const regraded = { ...broken, submitted: '2026-12-03 22:15' };
+    expect((await gradebook({}, regraded, course)).file).toContain('grading,0,20.00');
+  });
+
+  it('the list dates an upload whose name has a time in an unknown language', async () => {
+    const { file } = await gradebook({}, { submitted: '3 Desemba 2026 1015 jioni' });
+    expect(file).toContain('grading,14,20.00');
+  });
+
+  it('code that was changed by hand has no time, and the doubt names a correction', async () => {
+    const previous = { submitted: '2026-12-03 22:15', isLate: null };
+    expect((await gradebook({}, { previous })).text).toContain('changed the upload yourself');
+  });
 
   it('a draft is graded, and the reasons say so', async () => {
     const { code, text } = await gradebook({ status: 'Draft (not submitted)' });

@@ -150,7 +150,7 @@ export const MISHAPS: Readonly<Record<string, Mishap>> = {
   'the grading was interrupted': {
     prepare: late,
     happen: (term) => change(term, { isUngraded: true }),
-    advice: /class grade --resume/,
+    advice: /with --resume/,
   },
   'the results of an earlier lab are left out': {
     prepare(story, ada) {

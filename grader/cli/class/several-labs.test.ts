@@ -1,0 +1,85 @@
+/** `class gradebook` with several labs: in one column, in one upload, or under one `--due`. */
+import { describe, expect, it } from 'vitest';
+import { type MadeUpSubmission, Term } from './term.test-helper.ts';
+
+const eve = { name: 'Evans, Eve', canvas: '4105', student: 'S4105', login: 'eve' };
+const hal = { name: 'Hart, Hal', canvas: '4108', student: 'S4108', login: 'hal' };
+
+const HEAD = 'Student,ID,SIS User ID,SIS Login ID,Section';
+const EXPORT = `${HEAD},Raft 2A (1),Raft 2B (2)
+Points Possible,,,,,20,20
+"Evans, Eve",4105,S4105,eve,A,,`;
+
+describe('a column of two assignments, graded without a class list', () => {
+  const SUM = `${HEAD},Raft (1)
+Points Possible,,,,,20
+"Evans, Eve",4105,S4105,eve,A,
+"Hart, Hal",4108,S4108,hal,A,`;
+  const first = [eve, hal].map((one) => ({ id: one.login, people: [one] }));
+
+  function sum(second: readonly MadeUpSubmission[], { entry = '', rows = [''] } = {}) {
+    const term = new Term();
+    const corrections = ['student,lab,points,reason', ...rows].join('\n');
+    return term.gradebook(
+      ...[term.results('a', ['2A'], first, 1), term.results('b', ['2B'], second, 1)],
+      ...['--export', term.write('export.csv', SUM + entry), '--into', 'Raft'],
+      ...['--corrections', term.write('corrections.csv', corrections)],
+    );
+  }
+
+  it.each([
+    ['has no row', [{ id: 'eve', people: [eve] }, { id: 'final-version' }]],
+    ['is from a group', [{ id: 'teamred', people: [{ name: 'teamred', canvas: eve.canvas }] }]],
+  ])('nobody gets half of it while an upload %s', async (_, second) => {
+    const { code, grades } = await sum(second);
+    expect([code, grades]).toEqual([3, { eve: 20 }]);
+    expect((await sum(second, { rows: ['hal,2B,5,bonus'] })).grades).toEqual({ eve: 20 });
+    const settled = await sum(second, { rows: ['hal,2B,=0,nothing'] });
+    expect([settled.code, settled.grades]).toEqual([0, { eve: 20, hal: 10 }]);
+  });
+
+  it.each(['0', '4', '15', '25'])('the printed corrections keep the entry %s', async (entry) => {
+    const { text } = await sum(first, { entry });
+    const rows = [...text.matchAll(/(?<=with |and )2[AB],=\d+/g)].map(
+      ([row]) => `hal,${row},by hand`,
+    );
+    const { code, grades } = await sum(first, { entry, rows });
+    expect([code, grades]).toEqual([0, { eve: 20 }]);
+  });
+});
+
+it('the upload for one lab gives no grade in a lab that is due later', async () => {
+  const term = new Term();
+  const course =
+    'version: 1\nlabs: { 2A: { due: 2026-01-05 23:59 UTC }, 2B: { due: 2999-01-05 23:59 UTC } }';
+  const { file, text } = await term.gradebook(
+    term.results('results', ['2A', '2B'], [{ id: 'eve', people: [eve], stalls: { '2B': 1 } }], 1),
+    ...[
+      '--course',
+      term.write('course.yaml', course),
+      '--export',
+      term.write('export.csv', EXPORT),
+    ],
+  );
+  expect(file).toMatch(/Section,Raft 2A \(1\)\r\n/);
+  expect(text).toMatch(/not due yet.\n.*\(eve\), lab 2B/);
+});
+
+it.each([
+  ['{ due: 2026-11-30 23:59 UTC }', ['a', 'b'], '--due gives one date'],
+  ['{}', [], '--due would give one date to a and b'],
+])('--due does not move the date of an earlier assignment: %s', async (lab, named, refusal) => {
+  const term = new Term();
+  const late = [{ id: 'eve', people: [eve], submitted: '2026-12-02 18:00' }];
+  term.results('a', ['2A'], late, 1);
+  term.results('b', ['2B'], late, 1);
+  term.write(
+    'course.yaml',
+    `version: 1\nlabs: { 2A: ${lab}, 2B: {} }\nlate: { percentPerDay: 10 }`,
+  );
+  const { code, text } = await term.gradebook(
+    ...named.map((name) => term.at(name)),
+    ...['--export', term.write('export.csv', EXPORT), '--due', '2026-12-14 23:59 UTC'],
+  );
+  expect([code, text]).toEqual([2, expect.stringContaining(refusal)]);
+});
