@@ -135,8 +135,8 @@ function newerUpload(sources: UploadSources, zone?: string): WrittenTime | undef
   const isNewer = ({ submitted, dues = [], list }: ListedUpload): boolean => {
     if (recorded.length > 0) return list.isWorksheet === true && isAfterRecorded(submitted);
     // Canvas's download has no times. But an upload that was on time is not the one in its report of late work.
-    const isLate = dues.length > 0 && dues.every((due) => minute(submitted) > minute(due));
-    return record.isLate === false && isLate;
+    if (record.isLate !== false || dues.length === 0) return false;
+    return dues.every((due) => minute(submitted) > minute(due));
   };
   const listed = rows.flatMap((row) => {
     const { submitted: text } = row;

@@ -30,7 +30,7 @@ export interface LabSources {
   readonly assignment: AssignmentSheet | null;
 }
 
-/** @throws UsageError if `--lab` names a lab without results, or none of the worksheet's assignment. */
+/** @throws UsageError if `--lab` names a lab without results, or one that does not belong into the worksheet. */
 export function chooseLabs(
   { lab, into, outOf }: GradebookOptions,
   { gradings: all, course, assignment }: LabSources,
@@ -44,9 +44,12 @@ export function chooseLabs(
   if (missing !== undefined)
     throw new UsageError(`The results have no lab ${missing}, only ${graded.join(', ')}.`);
   const gradings = offered.filter(({ labs }) => labs.some((id) => named.includes(id)));
-  if (gradings.length === 0) {
+  // A worksheet is one column. The labs of another assignment can join it, unless the course gives them their own.
+  const foreign = named.filter((id) => !labsOf(offered).includes(id));
+  const hasOwnColumn = course?.columns.some(({ labs }) => labs.every((id) => foreign.includes(id)));
+  if (gradings.length === 0 || hasOwnColumn) {
     throw new UsageError(
-      `The worksheet is for lab ${labsOf(offered).join(' + ')}, as its participant numbers show. Name the worksheet of lab ${named.join(' + ')}.`,
+      `The worksheet is for lab ${labsOf(offered).join(' + ')}, as its participant numbers show. Name the worksheet of lab ${foreign.join(' + ')}, or leave out --lab.`,
     );
   }
   // Extra credit joins its column only if it has results, so that the column can be filled before that.

@@ -83,3 +83,31 @@ it.each([
   );
   expect([code, text]).toEqual([2, expect.stringContaining(refusal)]);
 });
+
+it.each([
+  ['[{ column: One, labs: [2A] }, { column: Two, labs: [2B] }]', 2, undefined],
+  ['[{ column: Both, labs: [2A, 2B] }]', 0, '10'],
+])(
+  'a worksheet adds up two assignments only if they share a column: %s',
+  async (columns, code, grade) => {
+    const term = new Term();
+    term.results('a', ['2A'], [{ id: 'cat', people: [{ name: 'Cat Cole', moodle: '103' }] }], 1);
+    const second = {
+      id: 'cat',
+      people: [{ name: 'Cat Cole', moodle: '203' }],
+      stalls: { '2B': 1 },
+    };
+    term.results('b', ['2B'], [second], 1);
+    term.write('course.yaml', `version: 3\nlabs: { 2A: {}, 2B: {} }\ngradebook: ${columns}`);
+    const sheet = 'Identifier,Full name,Grade,Maximum Grade\nParticipant 103,Cat Cole,,20.00';
+    const outcome = await term.gradebook(
+      '--worksheet',
+      term.write('sheet.csv', sheet),
+      '--lab',
+      '2A',
+      '2B',
+    );
+    expect([outcome.code, outcome.table[0]?.['Grade']], outcome.text).toEqual([code, grade]);
+    expect(outcome.text.includes('Name the worksheet of lab 2B')).toBe(code === 2);
+  },
+);
