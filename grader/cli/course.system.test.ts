@@ -143,8 +143,8 @@ describe('the gradebook', () => {
     [[], 'bob,50,2,80,40,'],
     [['--safety-cap', '70'], 'bob,70,2,80,56,'],
     [['--due', '2026-12-05T00:00:00Z'], 'bob,50,0,100,50,'],
-    [['--late', at('policy.json')], 'bob,50,3,80,40,'],
-  ])('follows the course, and options win (%#)', async (options, row) => {
+    [['--late', at('policy.json')], 'Leave out --late, or remove "late" from the course file.'],
+  ])('follows the course, and each option but --late wins (%#)', async (options, row) => {
     const args = [at('results'), ...course, ...options, '--submitted', at('times.csv')];
     expect((await raftLab('class', 'gradebook', ...args)).text).toContain(row);
   });
