@@ -70,7 +70,8 @@ it('the summaries say why a contested student has no submission', async () => {
   const directory = await folderWith('ada', null, { match: 'contested' });
   await writeSummaries(directory);
   const files = filesOf(directory.path);
-  for (const name of ['grades.csv', 'report.html']) expect(files[name]).toContain('two students');
+  for (const name of ['grades.csv', 'report.html'])
+    expect(files[name]).toContain('an upload that does not count for them');
 });
 
 it('the class list of a regrade has the ungraded, but no record that names two', async () => {

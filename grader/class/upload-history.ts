@@ -12,6 +12,7 @@ import type { Attempt, ClassSubmission } from './intake/submissions.ts';
 import type { SubmissionRecord } from './record.ts';
 import {
   type ListedFacts,
+  lastTimeBefore,
   minuteOf,
   recordedTimes,
   type UploadFacts,
@@ -92,12 +93,14 @@ function newUpload(
   const replaced = records.filter((record) => !isRepair(record));
   const times = replaced.flatMap((record) => [...recordedTimes(record), ...record.later]);
   const last = replaced.at(-1);
+  const submitted = latestOf(times);
+  const after = submitted === null ? latestOf(replaced.map(lastTimeBefore)) : null;
   return {
     submitted: from?.submitted ?? null,
     isLate: from?.isLate ?? null,
     listed: [],
     earlier,
-    ...(last && { previous: { submitted: latestOf(times), isLate: last.isLate } }),
+    ...(last && { previous: { submitted, isLate: last.isLate, ...(after && { after }) } }),
     later: [],
   };
 }
@@ -142,7 +145,7 @@ function isOfGraded(facts: UploadFacts, time: string | null, isUnchanged: boolea
 
 /** True unless a time is known to be that of the graded upload, or of an earlier one. */
 function isLater(facts: UploadFacts, time: string): boolean {
-  const bound = latestOf([...recordedTimes(facts), facts.previous?.submitted ?? null]);
+  const bound = latestOf([...recordedTimes(facts), lastTimeBefore(facts)]);
   return !(minuteOf(time) <= minuteOf(bound));
 }
 

@@ -17,6 +17,11 @@ export interface UploadTime {
   readonly isLate: boolean | null;
 }
 
+export interface ReplacedUpload extends UploadTime {
+  /** If its own time is unknown: the last known time of an upload before it. */
+  readonly after?: string;
+}
+
 /** The statements of the class list about one student. */
 export interface ListedFacts {
   readonly person: Person;
@@ -39,7 +44,7 @@ export interface UploadFacts extends UploadTime {
   /** The earlier uploads that were not graded, newest first. */
   readonly earlier: readonly UploadTime[];
   /** The upload with other code that a regrade has replaced with this one. */
-  readonly previous?: UploadTime;
+  readonly previous?: ReplacedUpload;
   /** The times of later uploads that do not count, such as the same code again. `null` is an unknown time. */
   readonly later: readonly (string | null)[];
 }
@@ -52,6 +57,11 @@ export function listedFor({ listed }: UploadFacts, person: Person): ListedFacts 
 export function recordedTimes({ submitted, listed }: UploadFacts): readonly string[] {
   const all = [submitted, ...listed.map((one) => one.submitted)];
   return all.filter((time) => time !== null).filter((time) => !Number.isNaN(minuteOf(time)));
+}
+
+/** Returns the last known time of the uploads that regrades have replaced. */
+export function lastTimeBefore({ previous }: UploadFacts): string | null {
+  return previous?.submitted ?? previous?.after ?? null;
 }
 
 /**
@@ -71,7 +81,7 @@ export function uploadAt(
   const recorded = recordedTimes(facts);
   if (recorded.some(isAt)) return 'graded';
   if (later.some(isAt)) return 'later';
-  if (minute <= minuteOf(previous?.submitted ?? null, zone)) return 'earlier';
+  if (minute <= minuteOf(lastTimeBefore(facts), zone)) return 'earlier';
   const isDated = recorded.length > 0 || facts.isLate === false;
   if (later.includes(null)) return isDated ? 'later' : 'unclear';
   // A list of late work has no row for an upload that was on time.
