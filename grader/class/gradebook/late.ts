@@ -59,6 +59,15 @@ export function afterLateDays(
     const mayBeLater = claim && claim.daysMost > Math.max(claim.days, policy.freeDays);
     return !isExtraCredit && !calendar.isSettled(id) && (isDoubt(points) || mayBeLater);
   });
+  // The labs that may give days back to the budget, if an earlier upload counts in the end.
+  const mayReturnDays = claims
+    .filter((claim) => {
+      const used = shares.get(claim.lab)?.used ?? 0;
+      const hasPenalty = percentKept(policy, claim.days, used) < 100;
+      const isInDoubt = hasPenalty && doubtAboutAttempt(claim, labs, rules) !== null;
+      return used > 0 && isInDoubt && !calendar.isSettled(claim.lab);
+    })
+    .map(({ account }) => account);
   return labs.map((lab) => {
     const [claim, share] = [claims.find(({ account }) => account === lab), shares.get(lab.id)];
     if (claim === undefined || share === undefined) return lab;
@@ -73,10 +82,12 @@ export function afterLateDays(
     // With an uncertain time, the points can be certain only because the budget would pay for the later one.
     const mayCostPoints = pointsKept(claim.points, percentKept(policy, claim.daysMost)) < points;
     const needsBudget = share.used > 0 || mayCostPoints;
+    const hasPenalty = points < claim.points;
     const doubt =
       doubtAboutTime(claim, share, policy) ??
       (needsBudget ? doubtAboutBudget(claim, open, rules) : null) ??
-      (points < claim.points ? doubtAboutAttempt(claim, labs, rules) : null);
+      (hasPenalty ? doubtAboutAttempt(claim, labs, rules) : null) ??
+      (hasPenalty ? doubtAboutRival(claim, mayReturnDays, rules) : null);
     return { ...lab, steps, points: doubt ?? points, days, percent };
   });
 }
@@ -121,22 +132,27 @@ function doubtAboutTime(
 function doubtAboutBudget(
   claim: LateLab,
   open: readonly LabAccount[],
-  { dates, withoutResults }: LateRules,
+  rules: LateRules,
 ): Doubt | null {
-  // Without a due date, the order of the ids decides.
-  const isEarlier = (lab: string): boolean => {
-    const due = dates.get(lab)?.time ?? claim.due;
-    return due < claim.due || (due === claim.due && lab < claim.lab);
-  };
-  const absent = withoutResults.find(isEarlier);
+  const absent = rules.withoutResults.find((lab) => isDueBefore(lab, claim, rules));
   if (absent !== undefined) {
     return {
       cause: `Lab ${absent} has no results here, and may have used up the budget of late days.`,
       remedy: `Grade lab ${absent}. If you name folders of results, name its folder too.`,
     };
   }
-  const rival = open.find(
-    ({ id, work }) => work !== claim.account.work && (claim.isExtraCredit || isEarlier(id)),
+  return doubtAboutRival(claim, open, rules);
+}
+
+/** Doubts a lab if one of these, whose late days are uncertain, takes its days from the budget first. */
+function doubtAboutRival(
+  claim: LateLab,
+  uncertain: readonly LabAccount[],
+  rules: LateRules,
+): Doubt | null {
+  const rival = uncertain.find(
+    ({ id, work }) =>
+      work !== claim.account.work && (claim.isExtraCredit || isDueBefore(id, claim, rules)),
   );
   if (rival === undefined) return null;
   const cause = `The late days of lab ${rival.id} are uncertain, and may use up the budget.`;
@@ -144,6 +160,12 @@ function doubtAboutBudget(
     cause,
     remedy: `Settle that lab first. If it has no times, add its list to --submitted.`,
   };
+}
+
+/** Without a due date, the order of the ids decides. */
+function isDueBefore(lab: string, claim: LateLab, { dates }: LateRules): boolean {
+  const due = dates.get(lab)?.time ?? claim.due;
+  return due < claim.due || (due === claim.due && lab < claim.lab);
 }
 
 /** Doubts a penalty that an earlier upload might have avoided. */

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
+import type { UploadTime } from '../../class/uploads.ts';
 import { PEOPLE, Term } from './term.test-helper.ts';
 
 const [ADA = expect.fail()] = PEOPLE;
@@ -124,4 +125,45 @@ describe('a grade above the maximum', () => {
       expect(code || Number(grade), text).toBe(outcomes[at]);
     }
   });
+});
+
+it('a later lab waits while late extra credit may have taken its days from the budget', async () => {
+  const term = new Term();
+  const course = `version: 2
+labs:
+  2B: { due: 2026-10-10 23:59 UTC }
+  2C: { due: 2026-10-10 23:59 UTC }
+  2D: { due: 2026-10-20 23:59 UTC }
+late: { percentPerDay: 10, budgetDays: 2 }
+gradebook: [{ column: First, points: 20, labs: [2B], extraCredit: [2C] }, { column: Raft, points: 20, labs: [2D] }]`;
+  const ada = { id: 'ada', people: [ADA] };
+  const laterLab = (earlier: readonly UploadTime[]) =>
+    term.gradebook(
+      term.results(
+        `first-${earlier.length}`,
+        ['2B', '2C'],
+        [{ ...ada, submitted: '2026-10-13 12:00', earlier }],
+        1,
+      ),
+      term.results(
+        `second-${earlier.length}`,
+        ['2D'],
+        [{ ...ada, submitted: '2026-10-21 12:00' }],
+        1,
+      ),
+      ...[
+        '--course',
+        term.write('course.yaml', course),
+        '--export',
+        term.export([ADA]),
+        '--lab',
+        '2D',
+      ],
+    );
+  expect(await laterLab([])).toMatchObject({ code: 0, grades: { ada: 18 } });
+  const { code, text } = await laterLab([{ submitted: '2026-10-10 12:00', isLate: null }]);
+  expect([code, text]).toEqual([
+    3,
+    expect.stringContaining('The late days of lab 2B are uncertain'),
+  ]);
 });
