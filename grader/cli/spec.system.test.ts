@@ -101,7 +101,7 @@ describe('spec', () => {
       const file = join(folder, 'MCEnd.tla');
       const { code, text } = await raftLab('spec', file, ...flags);
       expect(text).toContain(
-        `${file}:\nNot checked: Ends. Only TLC checks liveness: npx raft-lab spec tlc ${file}\n`,
+        `\nNot checked: Ends. Only TLC checks liveness: npx raft-lab spec tlc ${file}\nNo violation found in the rest.\n`,
       );
       expect(code).toBe(1);
     },

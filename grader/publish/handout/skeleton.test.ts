@@ -4,7 +4,8 @@ import { changedStubs, stubChecksums, wholeSkeleton } from './kit-files.ts';
 
 const skeleton = await wholeSkeleton();
 
-it('the skeleton is the one that may be handed out', { tags: 'renew' }, async () => {
+// It has no tag `renew`, so that a routine command never records a filled-in stub.
+it('the skeleton is the one that may be handed out', async () => {
   await expect(jsonText(stubChecksums(skeleton))).toMatchFileSnapshot('./skeleton-checksums.json');
 });
 
