@@ -162,7 +162,7 @@ it('lab 2H refuses Go, and beside another lab it blames no code', async () => {
   const results = JSON.parse(readFileSync(file, 'utf8'));
   const unjudged = { verdict: 'not judged', earned: 0 };
   expect(results.labs[1].scenarios).toMatchObject([unjudged, unjudged]);
-  const stored = { results, unreadable: null } as StoredSubmission;
+  const stored = { results, unreadable: null, listed: [] } as unknown as StoredSubmission;
   expect(concernsOf(stored)).toEqual(['lab 2H needs TypeScript']);
 });
 

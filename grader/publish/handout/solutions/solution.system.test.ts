@@ -141,7 +141,9 @@ describe('class grade --base', () => {
     for (const student of ['ada', 'bob']) await writeFiles(join(folder, 'class', student), files);
     await grade(join(root, 'skeleton/2B'), join(folder, 'results'));
     const report = readFileSync(join(folder, 'results/report.html'), 'utf8');
-    expect(report).toContain('No two submissions have similar code.');
+    expect(report).not.toContain('similar/1.html');
+    // Without the released solution, none of their code remains.
+    expect(report).toMatch(/Not compared, because there is too little code.*ada.*bob/);
   });
 
   it('refuses a folder without a Raft', async () => {
