@@ -15,7 +15,7 @@ const FOR_GRADEBOOKS =
 export function addConvert(program: CommandUnknownOpts, { findsCourse = true } = {}): void {
   program
     .command('convert')
-    .description('Convert the results of one submission for a course platform.')
+    .description("Convert one submission's results for a platform.")
     .argument('<results>', 'file from grade --json, or a result.json of a class')
     .allowExcessArguments()
     .addOption(formatOption('format of the new file').makeOptionMandatory())

@@ -8,7 +8,7 @@ export function addSite(program: CommandUnknownOpts): void {
   const folder = inKit('out/site');
   program
     .command('site')
-    .description('Build a website of the labs and guides, with or without the reference.')
+    .description('Build a website of the labs and the guides.')
     .option('--out <folder>', `new or empty folder (default: "${folder}", which it replaces)`)
     .addOption(
       new Option(

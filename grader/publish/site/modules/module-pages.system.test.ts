@@ -25,7 +25,7 @@ it('reports the page of each module as a leak', async () => {
     (page) =>
       /(-tla|-cfg|\braft|raftproperties)\.html$/.test(page) && page.startsWith('specification'),
   );
-  expect(pages).toHaveLength(16);
+  expect(pages).toHaveLength(20);
   const files = new Map(pages.map((page) => [page, readFileSync(join(site, page))]));
   const found = new Set((await leaksAmong(files, ROOT)).map(({ file }) => file));
   expect(pages.filter((page) => !found.has(page))).toEqual([]);
