@@ -21,14 +21,14 @@ beforeAll(async () => {
 const servers = ['s1', 's2', 's3'];
 const withAdmin = () => ({ servers: [...servers, 'admin'], puppets: ['admin'], initial: servers });
 
-it.each<readonly [string | null, Scenario['setup'], boolean, number]>([
-  ['2F', cluster(3), true, 3],
-  ['2G', cluster(3), true, 3],
-  ['2F', withAdmin, true, 2],
-  ['2E', withAdmin, false, 3],
-  ['2E', cluster(3), false, 2],
-  [null, withAdmin, true, 2],
-])('lab %s selects the export: %#', (id, setup, extended, version) => {
+it.each<readonly [string | null, Scenario['setup'], boolean, boolean]>([
+  ['2F', cluster(3), true, true],
+  ['2G', cluster(3), true, true],
+  ['2F', withAdmin, true, false],
+  ['2E', withAdmin, false, true],
+  ['2E', cluster(3), false, false],
+  [null, withAdmin, true, false],
+])('lab %s selects the export: %#', (id, setup, extended, isStated) => {
   const lab = allLabs.find((one) => one.id === id);
   const own = scenarioOf((world) => void aLeader(world), { setup });
   const [scenario = own] = lab === undefined ? [] : playedIn(lab, [own]);
@@ -39,7 +39,8 @@ it.each<readonly [string | null, Scenario['setup'], boolean, number]>([
   const run = recording ?? expect.fail('no recording');
   const trace = traceText({ ...run, ended: null });
   expect(trace.includes('PreVoteRequest')).toBe(extended);
-  expect(trace).toContain(`{"kind":"header","version":${version},`);
+  // The header states the export only if it is not the default.
+  expect(trace.split('\n')[0]?.includes('"extended"')).toBe(isStated);
   expect(isExtended(readTrace(trace).run)).toBe(extended);
   expect(isExtended(readSchedule(scheduleText(scheduleOf(run))))).toBe(extended);
 });

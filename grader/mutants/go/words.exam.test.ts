@@ -30,7 +30,7 @@ it.each(
 )('the reports on $id have only Go', async ({ id, edits, words, background }) => {
   const [folder, root] = [goCopy(edits), mkdtempSync(join(tmpdir(), 'class-'))];
   const [trace, json] = [join(root, 'trace.jsonl'), join(root, 'results.json')];
-  const choice = ['--scenario', id, '--seeds=1', '--jobs=1'];
+  const choice = ['--scenario', id, '--seed=1', '--seeds=1', '--jobs=1'];
   cpSync(folder, join(root, 'class/ada'), { recursive: true });
   await raftLab('class', 'grade', join(root, 'class'), ...choice, '--out', join(root, 'results'));
   const reports = [
