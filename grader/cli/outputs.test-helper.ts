@@ -3,7 +3,7 @@
 /** The paths are in the files of release 0.14.0, see `releases.test-helper.ts`. `$` marks a path, and `@` is the output. */
 export interface OutputCase {
   readonly line: string;
-  /** What the command reads. */
+  /** The files and folders that the command reads. */
   readonly inputs: readonly string[];
 }
 

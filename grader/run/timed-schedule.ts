@@ -17,7 +17,7 @@ export type TimedStep = ScheduleStep & {
   readonly outcome?: StepOutcome;
 };
 
-/** What a step has caused. It shows at which step another Raft behaves differently, and has nothing of the code. */
+/** The outcome of a step. It shows at which step another Raft behaves differently, and has nothing of the code. */
 export interface StepOutcome extends Partial<StateSummary> {
   /** The number of messages that were sent, unless it is 0. */
   readonly sends?: number;

@@ -2,7 +2,7 @@
  * Keeps the view of a page in the fragment of its address, so that Reload, Back and a copied address return to it.
  *
  * A fragment has a name and fields, and both are optional: `#2B`, `#scene=3` or `#figure-8&scene=3&view=lanes`. The
- * fields come from whoever made the link, so a view must check them.
+ * fields come from the author of the link, so a view must check them.
  *
  * A page in `<iframe data-address="picture.">` uses the address of the page around it. The attribute's value is the
  * prefix of its fields there, and can be empty.
