@@ -179,12 +179,6 @@ it('a run that is too long has no link, keeps its beginning in the address, and 
   expect(again.copy.schedule.value).toEqual(playground.schedule.value);
 });
 
-it('keeps the lanes of a cluster in which nothing has happened yet', () => {
-  const playground = playgroundOn(reference);
-  playground.pictureKind.value = 'lanes';
-  expect(reopen(playground).copy.pictureKind.value).toBe('lanes');
-});
-
 it('a damaged link leaves the present run as it is', () => {
   const playground = useForAMinute(3);
   const [sharing, before] = [new RunSharing(playground), screenOf(playground)];

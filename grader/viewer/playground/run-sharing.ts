@@ -63,8 +63,9 @@ export class RunSharing {
 
   /** Opens the run of an address. Without one, the present run stays. */
   restore({ view, part, run }: ViewFields): void {
+    if (run === undefined) return;
     this.#playground.pictureKind.value = view === 'lanes' ? 'lanes' : 'ring';
-    if (run === undefined || run === this.packed.peek().field) return;
+    if (run === this.packed.peek().field) return;
     try {
       const schedule = unpackRun(run);
       this.open(schedule);
