@@ -36,7 +36,9 @@ describeSlow('a course', () => {
       '--out',
       at('new'),
     ];
-    expect((await raftLab(...regrade)).text).toContain('add --course');
+    // Without --course, a regrade takes the course that the results record.
+    await raftLab(...regrade.with(-1, at('same')));
+    expect(text(at('same/grades.csv')).match(/^\w+,8,0,/gm)).toHaveLength(2);
     expect((await raftLab(...regrade, ...second)).text).toContain('Graded 1 submission, reused 1.');
     expect(text(at('new/grades.csv')).match(/^\w+,12,0,/gm)).toHaveLength(2);
   });
