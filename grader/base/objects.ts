@@ -9,3 +9,9 @@ export function isObject(value: unknown): value is object {
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return isObject(value) && !Array.isArray(value);
 }
+
+/** True if a value has more levels of nested objects and arrays. It looks no deeper, so the stack cannot overflow. */
+export function isDeeperThan(value: unknown, levels: number): boolean {
+  if (!isObject(value)) return false;
+  return levels === 0 || Object.values(value).some((part) => isDeeperThan(part, levels - 1));
+}

@@ -1,7 +1,7 @@
 /** The checks that the traces of a Raft and of a service share, and their errors. */
 import type { SchemaObject } from 'ajv';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { isObject } from '../base/objects.ts';
+import { isDeeperThan } from '../base/objects.ts';
 import { OWN_SCHEMA } from './schemas.ts';
 
 /** Thrown for a file that is not a valid trace. The message names the line and the field. */
@@ -94,11 +94,6 @@ export class LineValidator<Line extends { readonly kind: string }> {
     const validate = ajv.compile<Line>(this.#schema);
     return validate(value) ? value : this.refuse(complaint(validate.errors ?? []));
   }
-}
-
-function isDeeperThan(value: unknown, levels: number): boolean {
-  if (!isObject(value)) return false;
-  return levels === 0 || Object.values(value).some((part) => isDeeperThan(part, levels - 1));
 }
 
 function isEnd(line: { readonly kind: string }): line is Counted {

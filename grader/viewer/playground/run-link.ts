@@ -10,7 +10,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
-import { isObject } from '../../base/objects.ts';
+import { isDeeperThan } from '../../base/objects.ts';
 import { checkSchedule, readTimedSchedule, ScheduleError } from '../../run/search/file.ts';
 import { SCHEDULE_VERSION } from '../../run/search/schedule-shape.ts';
 import type { TimedSchedule } from '../../run/timed-schedule.ts';
@@ -152,7 +152,7 @@ function findExcess({ servers, puppets, steps, shown }: TimedSchedule): string |
   if (servers.some(({ length }) => length > RUN_MAX.nameLength)) {
     return `the name of a server has more than ${RUN_MAX.nameLength} characters`;
   }
-  if (isDeeperThan(RUN_MAX.depth, steps)) return 'a command or a message is nested too deeply';
+  if (isDeeperThan(steps, RUN_MAX.depth)) return 'a command or a message is nested too deeply';
   let now = 0;
   for (const [place, { at = now + 1 }] of steps.entries()) {
     if (at < now) return `action ${place + 1} is earlier than the one before it`;
@@ -167,9 +167,4 @@ function findUnknownMember({ servers, steps }: TimedSchedule): string | null {
     (step) => step.does === 'changeServers' && step.servers.some((one) => !servers.includes(one)),
   );
   return place < 0 ? null : `action ${place + 1} adds a server that the run does not have`;
-}
-
-function isDeeperThan(depth: number, value: unknown): boolean {
-  if (!isObject(value)) return false;
-  return depth === 0 || Object.values(value).some((part) => isDeeperThan(depth - 1, part));
 }
