@@ -8,7 +8,7 @@
  * the store within its limit.
  */
 import type { Json } from '../../skeleton/contract/index.ts';
-import type { Operation, RaftStatus } from '../../skeleton/contract/service.ts';
+import type { Operation, Packet, RaftStatus } from '../../skeleton/contract/service.ts';
 import type { KeyRequest, Reply } from './api.ts';
 import type { NamedWrite } from './named-clients.ts';
 import type { RealClient } from './real-clients.ts';
@@ -110,6 +110,11 @@ export class Gateway {
     const waiting = [...this.#waiting];
     this.#waiting.clear();
     for (const begin of waiting) begin();
+  }
+
+  /** See {@link WriteQueue.letsPass}. */
+  letsPass(packet: Packet, isOwn: boolean): boolean {
+    return this.#writes.letsPass(packet, isOwn);
   }
 
   /** Executes an operation. Returns `undefined` if the client has given up, or the time has run out. */

@@ -167,4 +167,23 @@ describe('a cluster of real servers', () => {
     expect((await ask(second, 'PUT', 'h', valueAt('h'))).status).toBe(200);
     await second.stop();
   });
+
+  it('gives the last room to one write, although two leaders have each accepted one', async () => {
+    const cluster = await open(await bundle('reference'), { limits: { storeBytes: 150_000 } });
+    const put = (server: string, key: string): Promise<Response> =>
+      fetch(`${cluster.addressOf(server)}/kv/${key}`, { method: 'PUT', body: 'x'.repeat(100_000) });
+    await ask(cluster, 'GET', 'old');
+    const old = (await cluster.leader()) ?? 's1';
+    const other = cluster.run.servers.find((server) => server !== old) ?? expect.fail();
+    cluster.isolate(old);
+    const ofOldLeader = put(old, 'old');
+    await expect.poll(async () => (await cluster.leader()) ?? old).not.toBe(old);
+    await put(other, 'new');
+    cluster.heal();
+    await ofOldLeader;
+    const isStored = async (key: string): Promise<boolean> =>
+      (await (await ask(cluster, 'GET', key)).json()) !== null;
+    expect([await isStored('old'), await isStored('new')]).not.toEqual([true, true]);
+    await cluster.stop();
+  });
 });

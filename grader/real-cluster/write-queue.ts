@@ -3,9 +3,12 @@
  *
  * Most writes start at once, because the store has room even if all open writes add their whole size. Near the limit, a
  * write waits until it is alone, and its true growth is measured. So a write that does not grow the store always passes.
+ *
+ * A client repeats its write until some leader executes it. So a write can arrive in a later term than the one in which
+ * it passed a queue, when its room may be taken. See {@link WriteQueue.letsPass}.
  */
 import type { Json } from '../../skeleton/contract/index.ts';
-import type { Operation } from '../../skeleton/contract/service.ts';
+import type { Operation, Packet } from '../../skeleton/contract/service.ts';
 import type { Reply } from './api.ts';
 import { jsonBytes } from './json-bytes.ts';
 
@@ -54,8 +57,10 @@ export class WriteQueue {
   readonly #server: QueueServer;
   /** The oldest write comes first. */
   readonly #waiting = new Set<WaitingWrite>();
-  /** The sizes of the writes that wait for their answers, and of those that got none and may still be executed. */
+  /** The writes that wait for their answers, each with the term in which it started. The oldest comes first. */
+  readonly #open = new Map<WaitingWrite, number>();
   #openBytes = 0;
+  /** The sizes of the writes that may still be executed, although this queue waits for no answer. */
   #abandonedBytes = 0;
   #isMeasuring = false;
   /** The term in which the measure has caught up with the log; `null` after each write. */
@@ -84,13 +89,36 @@ export class WriteQueue {
     }
   }
 
+  /**
+   * Decides whether the service gets a packet from the client of a gateway. Only the service can read it. So if it may
+   * have a write from another term, it counts with its whole size. Without room for that it is lost, as on any network.
+   *
+   * @param isOwn - True if the client belongs to this server's gateway.
+   */
+  letsPass(packet: Packet, isOwn: boolean): boolean {
+    const term = this.#server.currentTerm();
+    const [oldestTerm = term] = this.#open.values();
+    if (isOwn && oldestTerm === term) return true;
+    const bytes = bytesAtMost(packet);
+    if (this.#isMeasuring || !this.#hasRoomFor(this.#pendingBytes + bytes)) return false;
+    this.#abandonedBytes += bytes;
+    this.#caughtUpIn = null;
+    return true;
+  }
+
+  get #pendingBytes(): number {
+    return this.#openBytes + this.#abandonedBytes;
+  }
+
+  #hasRoomFor(bytes: number): boolean {
+    return this.#limit.size.bytesAtMost + bytes <= this.#limit.bytesMax;
+  }
+
   #proceed(): void {
     if (this.#isMeasuring) return;
-    const { size, bytesMax } = this.#limit;
     for (const write of this.#waiting) {
-      const pending = this.#openBytes + this.#abandonedBytes + bytesAtMost(write);
-      const surelyFits =
-        write.operation.type === 'delete' || size.bytesAtMost + pending <= bytesMax;
+      const pending = this.#pendingBytes + bytesAtMost(write.operation);
+      const surelyFits = write.operation.type === 'delete' || this.#hasRoomFor(pending);
       if (!surelyFits || pending > OPEN_BYTES_MAX) {
         if (this.#openBytes === 0) void this.#decideAlone(write);
         return;
@@ -100,11 +128,13 @@ export class WriteQueue {
   }
 
   async #start(write: WaitingWrite): Promise<void> {
-    const bytes = bytesAtMost(write);
+    const bytes = bytesAtMost(write.operation);
     this.#waiting.delete(write);
+    this.#open.set(write, this.#server.currentTerm());
     this.#openBytes += bytes;
     this.#caughtUpIn = null;
     const hasEnded = await write.start(null);
+    this.#open.delete(write);
     this.#openBytes -= bytes;
     if (!hasEnded) this.#abandonedBytes += bytes;
     this.#proceed();
@@ -172,6 +202,6 @@ export class WriteQueue {
   }
 }
 
-function bytesAtMost({ operation }: WaitingWrite): number {
-  return jsonBytes(operation) + OVERHEAD_BYTES;
+function bytesAtMost(write: Operation | Packet): number {
+  return jsonBytes(write) + OVERHEAD_BYTES;
 }
