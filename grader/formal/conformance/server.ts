@@ -80,12 +80,17 @@ export function inCommonForm(server: Func, identity: ServerIdentity): Func {
   return normalized(Object.fromEntries(fields), identity);
 }
 
+const [PAYLOAD, KIND, CONFIG] = [internText('payload'), internText('kind'), internText('config')];
+
+/** The last configuration entry of the log that was searched last. Most steps of a leader keep its log. */
+let searched: { readonly log: Value; readonly last: Value | undefined } | null = null;
+
 /** The last configuration in the log, or else the one in the snapshot. */
 function configurationOf(log: Value, snapshot: Value): readonly ServerId[] {
-  const last = entriesOf(log).findLast(({ payload }) => payload.kind === 'config');
-  return last?.payload.kind === 'config'
-    ? last.payload.servers
-    : serversOf(field(snapshot, 'servers'));
+  const isConfig = (entry: Value): boolean => at(at(entry, PAYLOAD), KIND) === CONFIG;
+  if (searched?.log !== log) searched = { log, last: items(log).findLast(isConfig) };
+  const { last } = searched;
+  return serversOf(field(last === undefined ? snapshot : at(last, PAYLOAD), 'servers'));
 }
 
 /** Builds a TLA+ function from each server to an index, such as `matchIndex`. */

@@ -11,6 +11,7 @@ import type { Lab } from '../../run/lab.ts';
 import { actionLines } from '../../run/report/action-lines.ts';
 import { describeEvent } from '../../run/report/story.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { frozen } from '../../sandbox/load/copy/copy-out.ts';
 import { readServiceTrace } from '../../service/trace/file.ts';
 import { isServiceTrace } from '../../service/trace/lines.ts';
 import { readTrace, TraceError } from '../../trace/file.ts';
@@ -26,7 +27,8 @@ export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] 
   }),
   handlerOf(EXPLAIN_TRACE, async ({ text, specification }) => {
     if (isServiceTrace(text)) throw new SubmissionError(OF_A_SERVICE);
-    const trace = readOrRefuse(() => readTrace(text));
+    // A frozen log or entry is converted for the specification once, and any other again at each step.
+    const trace = frozen(readOrRefuse(() => readTrace(text)));
     const findings = checkTrace(new Specification(specification), trace, { labs });
     const isAllowed = findings.forbidden === null;
     const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
