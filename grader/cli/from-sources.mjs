@@ -44,6 +44,9 @@ const WATCHED = [
   'skeleton/contract/raft.ts',
 ];
 
+// esbuild and the type checker are written in Go. With fewer collections, they take about a third less processor time.
+process.env['GOGC'] ??= '400';
+
 const built = current() ?? (await build().catch(cannotBuild));
 if (built !== null) process.env['RAFT_LAB_BUILT'] = join(CACHE, built);
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
@@ -115,6 +118,8 @@ async function build() {
     platform: 'node',
     format: 'esm',
     target: 'node20',
+    outdir: '.',
+    outExtension: { '.js': '.mjs' },
     tsconfigRaw: {},
     jsx: 'automatic',
     jsxImportSource: 'preact',
@@ -129,16 +134,24 @@ async function build() {
     entryPoints: [COMMANDS, ...TOOLS],
     entryNames: '[name]',
     splitting: true,
-    outdir: '.',
-    outExtension: { '.js': '.mjs' },
     sourcemap: 'linked',
-    external: ['esbuild', 'open', 'playwright-core', 'typedoc', 'typescript', 'web-tree-sitter'], // They look for other files beside themselves.
+    external: [
+      '@typescript/native',
+      'esbuild',
+      'open',
+      'playwright-core',
+      'typedoc',
+      'typescript',
+      'web-tree-sitter',
+    ], // They look for other files beside themselves.
     define: { 'import.meta.url': '$url' },
   });
-  const programs = PROGRAMS.map((entry) =>
-    bundle({ ...options, entryPoints: [entry], outfile: builtName(entry) }),
-  );
-  const built = await Promise.all([commands, ...programs]);
+  // In one build, the common sources of the programs are parsed once.
+  const programs = bundle({
+    ...options,
+    entryPoints: PROGRAMS.map((entry) => ({ in: entry, out: builtName(entry) })),
+  });
+  const built = await Promise.all([commands, programs]);
   const name = nameOf(sources);
   try {
     for (const { path, contents } of built.flatMap(({ outputFiles }) => outputFiles)) {
@@ -177,9 +190,9 @@ function sourcesPlugin(sources) {
   };
 }
 
-/** @param {string} entry */
+/** The name of a built program, without its ending. @param {string} entry */
 function builtName(entry) {
-  return entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
+  return entry.replaceAll('/', '-').replace(/\.ts$/, '');
 }
 
 /** @param {readonly string[]} paths */

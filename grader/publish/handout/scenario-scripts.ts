@@ -13,7 +13,8 @@
  * with which a puppet votes.
  */
 import { join, relative, sep } from 'node:path';
-import ts from 'typescript';
+import * as ts from '@typescript/native/ast';
+import { API, type Checker, ModuleKind, type Program, SymbolFlags } from '@typescript/native/sync';
 import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { anchorOf, type LabScripts } from './scenario-page.ts';
@@ -23,24 +24,32 @@ const EXPLAINED = /^(labs\/|grader\/(run\/scenario\.ts|service\/))/;
 
 /** Returns the scripts by the ids of their labs. */
 export function readScripts(): Readonly<Record<string, LabScripts>> {
-  const options = { module: ts.ModuleKind.Preserve, lib: ['lib.es2023.d.ts'], types: [] };
-  const program = ts.createProgram([join(ROOT, 'labs/optional.ts')], options);
-  const checker = program.getTypeChecker();
+  // The native compiler runs in a process of its own.
+  const compiler = new API({ cwd: ROOT });
+  try {
+    const options = { module: ModuleKind.Preserve, lib: ['lib.es2023.d.ts'], types: [] };
+    return scriptsIn(compiler.createProgram([join(ROOT, 'labs/optional.ts')], options));
+  } finally {
+    compiler.close();
+  }
+}
+
+function scriptsIn(program: Program): Readonly<Record<string, LabScripts>> {
+  const { checker } = program.getProject();
   const rows = program
-    .getSourceFiles()
-    .filter((file) => pathOf(file).startsWith('labs/'))
+    .getSourceFileNames()
+    .filter((name) => inKit(name).startsWith('labs/'))
+    .flatMap((name) => program.getSourceFile(name) ?? [])
     .flatMap(nodesIn)
     .filter(ts.isPropertyAssignment);
   // The key of a row begins with its lab, as in `'2A.1'`.
-  const rowsOf = (lab: string) => rows.filter(({ name }) => name.getText().startsWith(`'${lab}.`));
+  const rowsOf = (lab: string) =>
+    rows.filter(({ name }) => ts.isStringLiteral(name) && name.text.startsWith(`${lab}.`));
   return Object.fromEntries(allLabs.map(({ id }) => [id, formatScripts(rowsOf(id), checker)]));
 }
 
 /** Formats the scripts of one lab's rows, and all helpers that they use. */
-function formatScripts(
-  rows: readonly ts.PropertyAssignment[],
-  checker: ts.TypeChecker,
-): LabScripts {
+function formatScripts(rows: readonly ts.PropertyAssignment[], checker: Checker): LabScripts {
   const usedHelpers = new Set<ts.Declaration>();
   /**
    * Returns a code block with links to the helpers that it uses, and adds those to `usedHelpers`.
@@ -49,9 +58,7 @@ function formatScripts(
    */
   const format = (nodes: readonly ts.Node[], end?: number): string => {
     const searched = end === undefined ? nodes.flatMap(nodesIn) : [];
-    const used = searched
-      .flatMap((node) => helperAt(node, checker) ?? [])
-      .filter((helper) => !nodes.includes(helper));
+    const used = helpersAt(searched, checker).filter((helper) => !nodes.includes(helper));
     for (const helper of used) usedHelpers.add(helper);
     const links = [...new Set(used.map(nameOf))].map((name) => `[${name}](#${anchorOf(name)})`);
     const code = nodes.map((node) => codeOf(node, end)).join(',\n');
@@ -76,7 +83,7 @@ function formatScripts(
 /** Returns the definitions of a row's `setup` and `play`. */
 function scriptFields(
   { initializer: row, parent: table }: ts.PropertyAssignment,
-  checker: ts.TypeChecker,
+  checker: Checker,
 ): readonly ts.Node[] {
   // The defaults are the first argument in `scenarios(defaults, table)`. Without such a call, only the row counts.
   const [defaults = row] = ts.isCallExpression(table.parent) ? table.parent.arguments : [];
@@ -90,34 +97,42 @@ function scriptFields(
  * Returns the definitions of a field in an object, and in the objects that it spreads. If an expression is no object
  * literal but has the field, such as a call, the whole expression counts as the definition.
  */
-function fieldsIn(node: ts.Node, name: string, checker: ts.TypeChecker): readonly ts.Node[] {
-  const helper = helperAt(node, checker);
+function fieldsIn(node: ts.Node, name: string, checker: Checker): readonly ts.Node[] {
+  const [helper] = helpersAt([node], checker);
   // If the node names a constant, look at that constant's value.
   const constant = helper !== undefined && ts.isVariableDeclaration(helper) ? helper : undefined;
   const value = constant?.initializer ?? node;
   if (!ts.isObjectLiteralExpression(value))
-    return checker.getTypeAtLocation(value).getProperty(name) ? [value] : [];
+    return checker.getPropertyOfType(checker.getTypeAtLocation(value), name) ? [value] : [];
   return value.properties.flatMap((property) => {
     if (ts.isSpreadAssignment(property)) return fieldsIn(property.expression, name, checker);
     return property.name.getText() === name ? [property] : [];
   });
 }
 
-/** If a node is the name of a helper, returns its declaration: a top-level function, constant or class, or a method. */
-function helperAt(node: ts.Node, checker: ts.TypeChecker): ts.Declaration | undefined {
-  if (!ts.isIdentifier(node)) return undefined;
-  // In `{ play }`, we want the variable `play`, and not the property.
-  const symbol =
-    checker.getShorthandAssignmentValueSymbol(node.parent) ?? checker.getSymbolAtLocation(node);
-  if (symbol === undefined) return undefined;
-  // An imported name is an alias of the exported one.
-  const isAlias = (symbol.flags & ts.SymbolFlags.Alias) !== 0;
-  const found = (isAlias ? checker.getAliasedSymbol(symbol) : symbol).valueDeclaration;
-  if (found === undefined || !EXPLAINED.test(pathOf(found))) return undefined;
-  const { parent } = statementOf(found);
-  if (ts.isSourceFile(parent)) return found;
-  const isMethod = ts.isFunctionLike(found) && ts.isSourceFile(parent.parent);
-  return isMethod ? found : undefined;
+/** Returns the declarations of the helpers that these nodes name. It asks the compiler once, and not for each node. */
+function helpersAt(nodes: readonly ts.Node[], checker: Checker): readonly ts.Declaration[] {
+  const names = nodes.filter(ts.isIdentifier);
+  const symbols = checker.getSymbolAtLocation(names);
+  return names.flatMap(({ parent }, at) => {
+    // In `{ play }`, we want the variable `play`, and not the property.
+    const symbol = ts.isShorthandPropertyAssignment(parent)
+      ? checker.getShorthandAssignmentValueSymbol(parent)
+      : symbols[at];
+    if (symbol === undefined) return [];
+    // An imported name is an alias of the exported one.
+    const isAlias = (symbol.flags & SymbolFlags.Alias) !== 0;
+    const found = (isAlias ? checker.getAliasedSymbol(symbol) : symbol).valueDeclaration?.resolve();
+    return found !== undefined && isHelper(found) ? [found] : [];
+  });
+}
+
+/** True for a top-level function, constant or class, or a method, in a file that a page explains. */
+function isHelper(declaration: ts.Declaration): boolean {
+  const { parent } = statementOf(declaration);
+  const isTopLevel =
+    ts.isSourceFile(parent) || (ts.isFunctionLike(declaration) && ts.isSourceFile(parent.parent));
+  return isTopLevel && EXPLAINED.test(inKit(declaration.getSourceFile().fileName));
 }
 
 /** The position at which a class, a function or an object with methods begins its body. */
@@ -167,6 +182,6 @@ function nodesIn(node: ts.Node): readonly ts.Node[] {
   return nodes;
 }
 
-function pathOf(node: ts.Node): string {
-  return relative(ROOT, node.getSourceFile().fileName).replaceAll(sep, '/');
+function inKit(path: string): string {
+  return relative(ROOT, path).replaceAll(sep, '/');
 }
