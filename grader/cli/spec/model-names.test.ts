@@ -33,3 +33,13 @@ it('the tables of a specification may have a byte order mark', async () => {
   for (const read of [readRelations, readWeakenings, readExtensionWeakenings])
     expect(await read(copy)).toEqual(await read('spec'));
 });
+
+it.each([
+  ['steps.json', '[{ "modules": [] "through": [] }]', 'steps.json: line 1, column 18'],
+  ['steps.json', '[{ "modules": "Raft" }]', 'steps.json, row 1, modules: Invalid type'],
+  ['weakenings/weakenings.json', '[{ "name": "A" }]', 'row 1, breaks: this field is missing'],
+  ['weakenings/weakenings.json', '{}', 'weakenings.json: Invalid type: Expected Array'],
+])('a mistake in %s is named: %s', async (file, text, message) => {
+  const read = file === 'steps.json' ? readRelations : readWeakenings;
+  await expect(async () => read(folderOf({ [file]: text }))).rejects.toThrow(message);
+});

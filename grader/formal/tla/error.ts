@@ -62,6 +62,9 @@ export class ValueError extends Error {
   }
 }
 
+/** A table of a specification, such as `steps.json`, cannot be read. The message names the file and the place. */
+export class TableError extends Error {}
+
 /** True if JavaScript has thrown an error because its stack is full. */
 export function isStackOverflow(error: unknown): boolean {
   return error instanceof RangeError && /call stack/.test(error.message);

@@ -3,7 +3,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { decodeText } from '../../../base/decode.ts';
+import { readRows } from './json-table.ts';
 
 /** A specification with one rule broken on purpose: a row of a table in `spec/weakenings/`. */
 export interface Weakening {
@@ -69,8 +71,8 @@ export async function modelNames(spec: string): Promise<readonly string[]> {
 }
 
 /** Returns the weakenings of `Raft.tla`. */
-export async function readWeakenings(spec: string): Promise<readonly Weakening[]> {
-  return JSON.parse(decodeText(await readFile(join(spec, 'weakenings', 'weakenings.json'))));
+export function readWeakenings(spec: string): Promise<readonly Weakening[]> {
+  return readTable(join(spec, 'weakenings', 'weakenings.json'));
 }
 
 /** Returns the weakenings of `Service.tla`; none if the folder specifies only Raft. */
@@ -84,7 +86,20 @@ export function readExtensionWeakenings(spec: string): Promise<readonly Weakenin
 }
 
 async function readTable(file: string): Promise<readonly Weakening[]> {
-  return existsSync(file) ? JSON.parse(decodeText(await readFile(file))) : [];
+  const constant = v.union([v.string(), v.pipe(v.number(), v.toString())]);
+  const row = v.object({
+    name: v.string(),
+    breaks: v.record(v.string(), v.string()),
+    guide: v.exactOptional(v.string()),
+    model: v.string(),
+    constants: v.record(v.string(), constant),
+    violates: v.string(),
+    steps: v.number(),
+    story: v.optional(v.string(), ''),
+    source: v.optional(v.string(), ''),
+    checks: v.exactOptional(v.array(v.string())),
+  });
+  return readRows(file, row);
 }
 
 /** The specification that a model checks, by the start of its name. It is empty for plain Raft. */

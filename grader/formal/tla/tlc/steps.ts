@@ -5,11 +5,11 @@
  * The models do not use `Next` itself, but list its steps again. So they would miss a new step, unless `new-actions.ts`
  * adds it to them.
  */
-import { existsSync, readFileSync } from 'node:fs';
-import { decodeText } from '../../../base/decode.ts';
+import * as v from 'valibot';
 import { type Place, specError } from '../error.ts';
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
 import { blanked } from '../syntax/source.ts';
+import { readRows } from './json-table.ts';
 import { specFile } from './models.ts';
 
 export const STEPS_FILE = 'steps.json';
@@ -45,8 +45,15 @@ export interface RelationStep {
 
 /** Returns the rows of `steps.json`; none if the folder lacks it. */
 export function readRelations(spec: string): readonly Relation[] {
-  const path = specFile(spec, STEPS_FILE);
-  return existsSync(path) ? JSON.parse(decodeText(readFileSync(path))) : [];
+  const names = v.array(v.string());
+  const row = v.object({
+    modules: names,
+    through: names,
+    listedIn: v.string(),
+    slot: v.exactOptional(v.object({ name: v.string(), model: v.string() })),
+    steps: names,
+  });
+  return readRows(specFile(spec, STEPS_FILE), row);
 }
 
 /** Returns the steps that the row does not list. Other arguments or guards make a step a new one. */
