@@ -92,8 +92,9 @@ export class StoredTerm {
 
   /** Writes the drawn corrections, and further rows. */
   writeCorrections(...more: readonly string[]): void {
+    // Two rows that are equal even in their reasons are refused.
     const rows = this.drawn.corrections.map(
-      ({ student, lab, points }) => `${PEOPLE[student]?.login},${lab},${points},by hand`,
+      ({ student, lab, points }, at) => `${PEOPLE[student]?.login},${lab},${points},by hand ${at}`,
     );
     this.files.write('corrections.csv', ['student,lab,points,reason', ...rows, ...more].join('\n'));
   }
