@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Attempt, ClassSubmission } from './intake/submissions.ts';
+import { readListOfClass } from './lists/read-list.ts';
 import type { SubmissionRecord } from './record.ts';
 import { uploadFactsOf } from './upload-history.ts';
 import { type ListedFacts, recordedTimes, type UploadTime, uploadAt } from './uploads.ts';
@@ -113,6 +114,20 @@ describe('an upload that the export lacks', () => {
     expect(recordAfter({ listed: day(1) }).listed).toMatchObject([
       { submitted: null, unseen: day(1) },
     ]);
+  });
+
+  it('is recorded also if the dates of the class list cannot be read', async () => {
+    const list = Buffer.from('name,submitted\nAda Quill,3 Frimaire 2026\nBo Marsh,-');
+    const { rows = [] } = await readListOfClass(list, 'list.csv', { submissions: async () => [] });
+    const unseenWith = (...attempts: Attempt[]) =>
+      uploadFactsOf({ id: 'ada', people: [], rows, attempts }, { at: 0, hash: 'a', from: null })
+        .listed;
+    expect(unseenWith()).toMatchObject([
+      { unseen: 'a time that cannot be read' },
+      { unseen: null },
+    ]);
+    const record = recordAfter({ code: 'a' });
+    expect(unseenWith({ ...UNDATED, files: async () => [], record })[0]?.unseen).toBeNull();
   });
 
   it('is recorded beside the time of the kept code', () => {

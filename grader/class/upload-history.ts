@@ -43,16 +43,20 @@ export function codeHashOf({
 }
 
 export function uploadFactsOf(submission: ClassSubmission, graded: GradedUpload): UploadFacts {
-  const { attempts, rows = [], records = [] } = submission;
+  const { attempts, rows: allRows = [], records = [] } = submission;
   const attempt = attempts[graded.at];
   if (attempt === undefined) {
-    const listed = rows.map((row) => ({
+    const listed = allRows.map((row) => ({
       ...row,
       submitted: null,
       unseen: row.submitted ?? row.unseen,
     }));
     return { submitted: null, isLate: null, listed, earlier: [], later: [] };
   }
+  // A time that cannot be read shows only that there is an upload, and this is it.
+  const rows = allRows.map((row) =>
+    Number.isNaN(minuteOf(row.unseen)) ? { ...row, unseen: null } : row,
+  );
   const same = attempt.record ?? records.find((one) => codeHashOf(one) === graded.hash);
   const known = same === undefined ? newUpload(submission, graded) : sameCode(same, graded);
   if (submission.isEarlier) return withRowsOfKept(known, rows);

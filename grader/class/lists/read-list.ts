@@ -11,7 +11,7 @@ import { type ColumnChoice, columnName } from './columns.ts';
 import { describeList, describeRepeats, type ListOptions } from './description.ts';
 import { listMatching } from './matching-column.ts';
 import { inQuotes, readTable } from './table.ts';
-import { timeListOf } from './time-list.ts';
+import { hasTime, type TimeList, timeListOf } from './time-list.ts';
 
 /**
  * @param file - The path for messages.
@@ -62,6 +62,9 @@ function refuseTwoGroups({ students, layout }: ClassList): void {
 const OF_SUBMISSION =
   /submi|handed|abgabe|abgegeben|remis|entrega|envio|consegna|ingeleverd|提交|提出/i;
 
+/** Stands for the time of an upload in a list whose times cannot be read. */
+const UNREADABLE_TIME = 'a time that cannot be read';
+
 /**
  * Returns what the list says about each student's upload, and the lines that say how it was read. There are no rows
  * unless it surely has the times of the uploads. Only late days need them, and the gradebook then asks for them.
@@ -75,26 +78,40 @@ function rowsOn(
   const without = (advice: string) => ({
     lines: [...describeList(list), `  The times are not recorded. ${advice}`],
   });
+  const because = (cause: string) =>
+    without(`For late days, give class gradebook a list with --submitted. The cause: ${cause}`);
+
+  const { rows, isWorksheet, lines, problem } = readLeniently(list, columns);
+  if (!isWorksheet && !columns.has('submitted') && !OF_SUBMISSION.test(column.heading)) {
+    return without(
+      `If ${columnName(column)} has those of the uploads, add --columns submitted=${column.at + 1}.`,
+    );
+  }
+  if (new Set(rows.map(({ assignment }) => assignment)).size > 1)
+    return because('the list is about several assignments');
+  const facts = rows.map(({ person, line, submitted, dues = [], isDraft = false }, at) => {
+    const source = `${basename(list.layout.file)}, line ${line}`;
+    // Even such a time shows that the student has handed in.
+    const isUnreadable = problem !== null && hasTime(list.students[at]);
+    const unseen = isUnreadable ? UNREADABLE_TIME : null;
+    return { person, source, submitted, unseen, dues, isDraft };
+  });
+  return { rows: facts, ...(problem === null ? { lines } : because(problem)) };
+}
+
+/** Reads a list of times. If one cannot be read, `problem` says why, and the rows have everything but the times. */
+function readLeniently(
+  list: ClassList,
+  columns: ColumnChoice,
+): TimeList & { readonly lines: readonly string[]; readonly problem: string | null } {
   const lines: string[] = [];
   try {
-    const { rows, isWorksheet } = timeListOf(list, { columns, print: (line) => lines.push(line) });
-    if (!isWorksheet && !columns.has('submitted') && !OF_SUBMISSION.test(column.heading)) {
-      return without(
-        `If ${columnName(column)} has those of the uploads, add --columns submitted=${column.at + 1}.`,
-      );
-    }
-    if (new Set(rows.map(({ assignment }) => assignment)).size > 1) {
-      throw new ClassError('the list is about several assignments');
-    }
-    const facts = rows.map(({ person, line, submitted, dues = [], isDraft = false }) => {
-      const source = `${basename(list.layout.file)}, line ${line}`;
-      return { person, source, submitted, unseen: null, dues, isDraft };
-    });
-    return { rows: facts, lines };
+    const times = timeListOf(list, { columns, print: (line) => lines.push(line) });
+    return { ...times, lines, problem: null };
   } catch (error) {
     if (!(error instanceof ClassError)) throw error;
-    return without(
-      `For late days, give class gradebook a list with --submitted. The cause: ${error.message}`,
-    );
+    const students = list.students.map((one) => ({ ...one, submitted: null }));
+    const rest = timeListOf({ ...list, students }, { columns: new Map([['clock', 'none']]) });
+    return { ...rest, lines: [], problem: error.message };
   }
 }
