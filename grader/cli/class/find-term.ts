@@ -26,6 +26,8 @@ export interface TermHints {
   readonly course: string | undefined;
   /** The file that the command fills. It can lie in the term. */
   readonly sheet: string | undefined;
+  /** True if the grades go to the students. Any results can be read as a plain table. */
+  readonly isForStudents: boolean;
 }
 
 /**
@@ -37,6 +39,7 @@ export async function findTerm(paths: readonly string[], hints: TermHints): Prom
     const named = await Promise.all(paths.map((path) => ResultsDirectory.open(path)));
     const directories = await withoutReplaced(named);
     const course = await openFound(hints.course, () => courseOfResults(directories));
+    if (hints.isForStudents) await refuseOmissions(directories, course);
     return { course, directories };
   }
   const course = await openFound(
@@ -157,6 +160,34 @@ async function withoutReplaced(
     for (const path of await replacedBy(directory)) byPlace.delete(realpathSync(path));
   }
   return [...byPlace.values()];
+}
+
+/** Refuses named results if other results of the term change their grades: a regrade, or extra credit. */
+async function refuseOmissions(
+  named: readonly ResultsDirectory[],
+  course: AppliedCourse | null,
+): Promise<void> {
+  const places = new Map(named.map(({ path }) => [realpathSync(path), path]));
+  const labs = named.flatMap((one) => countingLabs(one, course));
+  const lackingCredit = (course?.course.columns ?? [])
+    .filter((column) => column.labs.every((lab) => labs.includes(lab)))
+    .flatMap(({ extraCredit = [] }) => extraCredit.filter((lab) => !labs.includes(lab)));
+  const terms =
+    course === null ? named.map(({ path }) => join(path, '..')) : [dirname(course.course.file)];
+  for (const term of new Set(terms)) {
+    for (const other of await resultsIn(term, course)) {
+      if (places.has(realpathSync(other.path))) continue;
+      const advice = 'Name it, or move it into a subfolder, such as old/, if it must not count.';
+      const [replaced] = (await replacedBy(other)).flatMap(
+        (path) => places.get(realpathSync(path)) ?? [],
+      );
+      if (replaced !== undefined)
+        throw new UsageError(`${other.path} has replaced ${replaced}. ${advice}`);
+      const lab = countingLabs(other, course).find((one) => lackingCredit.includes(one));
+      if (lab !== undefined)
+        throw new UsageError(`${other.path} has the extra credit of lab ${lab}. ${advice}`);
+    }
+  }
 }
 
 function refuseRivals(all: readonly ResultsDirectory[], course: AppliedCourse | null): void {

@@ -188,6 +188,35 @@ describe('the term', () => {
     expect(await term.gradebook(...course)).toMatchObject({ code: 0 });
   });
 
+  it('gives students no grade from named results that a regrade has replaced', async () => {
+    const term = new Term();
+    const first = await grade(term, 'term/first', '2026-11-30 09:00');
+    await grade(term, 'term/second', '2026-12-01 09:00', 'term/first');
+    expect((await term.gradebook(first)).table).toMatchObject([{ counts: '100' }]);
+    expect(await term.gradebook(first, '--student', 'ada')).toMatchObject({
+      code: 2,
+      text: expect.stringMatching(/second has replaced .*first\. Name it/),
+    });
+    term.write('term/old/.keep', '');
+    renameSync(term.at('term/second'), term.at('term/old/second'));
+    expect(await term.gradebook(first, '--student', 'ada')).toMatchObject({ code: 0 });
+  });
+
+  it('gives students no grade from named results that lack their extra credit', async () => {
+    const term = new Term();
+    const column = '{ column: Raft, points: 20, labs: [2A], extraCredit: [2B] }';
+    term.write('course.yaml', `version: 3\nlabs: { 2A: {}, 2B: {} }\ngradebook: [${column}]`);
+    const [required = '', extra = ''] = ['2A', '2B'].map((lab) =>
+      term.results(`results-${lab}`, [lab], [{ id: 'ada', stalls: { '2A': 1 } }], 2),
+    );
+    const options = ['--export', term.export([{ login: 'ada', name: 'Ada', student: '1' }])];
+    expect(await term.gradebook(required, ...options)).toMatchObject({
+      code: 2,
+      text: expect.stringContaining('results-2B has the extra credit of lab 2B'),
+    });
+    expect((await term.gradebook(required, extra, ...options)).grades).toEqual({ ada: 30 });
+  });
+
   it('is found through results that lie elsewhere, and is missed aloud', async () => {
     const term = new Term();
     const results = await grade(term, 'elsewhere/results', '2026-12-01 09:00');
