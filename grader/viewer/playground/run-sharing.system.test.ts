@@ -186,3 +186,12 @@ it('a damaged link leaves the present run as it is', () => {
   expect(sharing.problem.value).toContain('cut off or changed');
   expect(screenOf(playground)).toEqual(before);
 });
+
+it('a playground without a run takes its own lanes from the address, and not those of a story', () => {
+  const playground = playgroundOn(reference);
+  const sharing = new RunSharing(playground);
+  sharing.restore({ screen: 'figure-8', view: 'lanes' });
+  expect(playground.pictureKind.value).toBe('ring');
+  sharing.restore({ screen: 'cluster', view: 'lanes' });
+  expect(playground.pictureKind.value).toBe('lanes');
+});

@@ -62,10 +62,11 @@ export class RunSharing {
   }
 
   /** Opens the run of an address. Without one, the present run stays. */
-  restore({ view, part, run }: ViewFields): void {
-    if (run === undefined) return;
+  restore({ screen, view, part, run }: ViewFields): void {
+    // On another screen, the field `view` is that of a story.
+    if (run === undefined && screen !== 'cluster') return;
     this.#playground.pictureKind.value = view === 'lanes' ? 'lanes' : 'ring';
-    if (run === this.packed.peek().field) return;
+    if (run === undefined || run === this.packed.peek().field) return;
     try {
       const schedule = unpackRun(run);
       this.open(schedule);
