@@ -18,10 +18,11 @@ function start(first: Partial<RaftStatus> = {}, readsSkipLog = false) {
     ...first,
   };
   const clients: ManualClient[] = [];
+  const size = { bytesAtMost: 0, measure: () => 0, measuredIndex: 0, lastIndex: 0 };
   const gateway = new Gateway({
     readsSkipLog,
     limit: {
-      size: { bytesAtMost: 0, measure: () => 0, measuredIndex: 0, lastIndex: 0 },
+      size,
       bytesMax: 100_000_000,
       offerEvery: 1,
     },
@@ -38,10 +39,24 @@ function start(first: Partial<RaftStatus> = {}, readsSkipLog = false) {
     gateway.wake();
   };
   const ask = (operation: Operation) => gateway.ask({ operation, name: null });
-  return { gateway, clients, change, ask };
+  return { gateway, clients, change, ask, size };
 }
 
 describe('a gateway', () => {
+  it('holds back only the write of an earlier term if the store is full', () => {
+    const { gateway, clients, change, ask, size } = start();
+    const passing = () =>
+      clients.map(({ id }) => gateway.letsPass({ from: id, to: 's1', body: null }, true));
+    void ask({ type: 'put', key: 'x', value: 'a' });
+    void ask({ type: 'delete', key: 'x' });
+    size.bytesAtMost = 100_000_000;
+    expect(passing()).toEqual([true, true]);
+    change({ currentTerm: 3 });
+    void ask(get);
+    expect(passing()).toEqual([false, true, true]);
+    for (const client of clients) client.close();
+  });
+
   it('holds a request until it can name a leader', async () => {
     const { ask, change } = start({ role: 'follower', leaderId: null });
     const reply = ask(put);

@@ -51,6 +51,8 @@ export class Gateway {
   readonly #waiting = new Set<() => void>();
   /** Clients are reused, because each new one needs a session. The most recently used one comes last. */
   readonly #idle: IdleClient[] = [];
+  /** The term in which each open write with a value has begun, by the id of its client. */
+  readonly #writeTerms = new Map<string, number>();
 
   constructor(server: GatewayServer) {
     this.#server = server;
@@ -112,16 +114,21 @@ export class Gateway {
     for (const begin of waiting) begin();
   }
 
-  /** See {@link WriteQueue.letsPass}. */
+  /** Decides whether the service gets a packet from the client of a gateway. `isOwn` is true for this gateway. */
   letsPass(packet: Packet, isOwn: boolean): boolean {
-    return this.#writes.letsPass(packet, isOwn);
+    const { currentTerm } = this.#server.status();
+    const isOfThisTerm =
+      isOwn && (this.#writeTerms.get(packet.from) ?? currentTerm) === currentTerm;
+    return isOfThisTerm || this.#writes.letsPass(packet);
   }
 
   /** Executes an operation. Returns `undefined` if the client has given up, or the time has run out. */
   async #call(operation: Operation, timeoutMs: number): Promise<Json | undefined> {
     const client = this.#takeClient();
     const timer = setTimeout(() => client.close(), timeoutMs);
+    if ('value' in operation) this.#writeTerms.set(client.id, this.#server.status().currentTerm);
     const output = await client.call(operation);
+    this.#writeTerms.delete(client.id);
     clearTimeout(timer);
     if (output === undefined) client.close();
     else this.#idle.push({ client, since: performance.now(), commitIndex: this.#commitIndex });

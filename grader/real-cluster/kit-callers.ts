@@ -40,7 +40,7 @@ export class KitCallers implements ClientPool {
   open(first?: ServerId): RealClient {
     const { home, servers, run, send } = this.#options;
     const name = this.#freeNames.pop() ?? `${home}/${this.#open.size + 1}`;
-    const caller = new KitCaller({
+    const caller = new KitCaller(name, {
       servers: withFirst(first, servers),
       requestFor: (operation) => ({ ...requestOf(name, this.#nextNumber(), operation), run }),
       send,
@@ -75,6 +75,7 @@ interface KitCallerParts {
 }
 
 class KitCaller implements RealClient {
+  readonly id: string;
   readonly #parts: KitCallerParts;
   readonly #timer = new RealTimer(() => this.#attempt());
   #call: { readonly request: KitRequest; end(output: Json | undefined): void } | null = null;
@@ -83,7 +84,8 @@ class KitCaller implements RealClient {
   #leaderId: ServerId | null = null;
   #guesses = 0;
 
-  constructor(parts: KitCallerParts) {
+  constructor(id: string, parts: KitCallerParts) {
+    this.id = id;
     this.#parts = parts;
   }
 

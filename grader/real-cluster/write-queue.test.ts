@@ -104,16 +104,14 @@ it('counts a write without an answer until a later one has passed through the lo
   expect([started, calls]).toMatchObject([1, [{ type: 'cas', expected: '', value: '' }]]);
 });
 
-it('lets a packet from another term pass only into room that no write has got', async () => {
+it('lets a packet from another term pass only into room that no write has got', () => {
   const size = { bytesAtMost: 0, measure: () => 0, measuredIndex: 1, lastIndex: 1 };
-  let term = 1;
-  const server = { currentTerm: () => term, call: (): Promise<Json> => new Promise(() => {}) };
+  const server = { currentTerm: () => 1, call: (): Promise<Json> => new Promise(() => {}) };
   const queue = new WriteQueue({ size, bytesMax: BYTES_MAX, offerEvery: 1 }, server);
-  const packet = (length: number) => ({ from: 's1/1', to: 's1', body: put('a', length) });
+  const letsPass = (from: string, length: number) =>
+    queue.letsPass({ from, to: 's1', body: put('a', length) });
   queue.add({ operation: put('a', 5000), start: () => new Promise(() => {}), retry() {} });
-  expect(queue.letsPass(packet(5000), true)).toBe(true);
-  expect(queue.letsPass(packet(5000), false)).toBe(false);
-  expect([1, 2].map(() => queue.letsPass(packet(1500), false))).toEqual([true, false]);
-  term = 3;
-  expect(queue.letsPass(packet(5000), true)).toBe(false);
+  expect(letsPass('s2/1', 5000)).toBe(false);
+  // The second packet repeats the first.
+  expect(['s2/1', 's2/1', 's2/2'].map((from) => letsPass(from, 1500))).toEqual([true, true, false]);
 });

@@ -57,11 +57,12 @@ export class WriteQueue {
   readonly #server: QueueServer;
   /** The oldest write comes first. */
   readonly #waiting = new Set<WaitingWrite>();
-  /** The writes that wait for their answers, each with the term in which it started. The oldest comes first. */
-  readonly #open = new Map<WaitingWrite, number>();
+  /** The sizes of the writes that wait for their answers. */
   #openBytes = 0;
   /** The sizes of the writes that may still be executed, although this queue waits for no answer. */
   #abandonedBytes = 0;
+  /** The part of `#abandonedBytes` that is for the packets of each client. */
+  readonly #packetBytes = new Map<string, number>();
   #isMeasuring = false;
   /** The term in which the measure has caught up with the log; `null` after each write. */
   #caughtUpIn: number | null = null;
@@ -90,18 +91,16 @@ export class WriteQueue {
   }
 
   /**
-   * Decides whether the service gets a packet from the client of a gateway. Only the service can read it. So if it may
-   * have a write from another term, it counts with its whole size. Without room for that it is lost, as on any network.
-   *
-   * @param isOwn - True if the client belongs to this server's gateway.
+   * Decides whether the service gets a packet that may have a write from another term. Only the service can read it, so
+   * it counts with its whole size. Without room for that it is lost, as on any network.
    */
-  letsPass(packet: Packet, isOwn: boolean): boolean {
-    const term = this.#server.currentTerm();
-    const [oldestTerm = term] = this.#open.values();
-    if (isOwn && oldestTerm === term) return true;
-    const bytes = bytesAtMost(packet);
-    if (this.#isMeasuring || !this.#hasRoomFor(this.#pendingBytes + bytes)) return false;
-    this.#abandonedBytes += bytes;
+  letsPass(packet: Packet): boolean {
+    // A client has only one open write, so a repeat needs no more room.
+    const counted = this.#packetBytes.get(packet.from) ?? 0;
+    const more = Math.max(0, bytesAtMost(packet) - counted);
+    if (this.#isMeasuring || !this.#hasRoomFor(this.#pendingBytes + more)) return false;
+    this.#packetBytes.set(packet.from, counted + more);
+    this.#abandonedBytes += more;
     this.#caughtUpIn = null;
     return true;
   }
@@ -130,11 +129,9 @@ export class WriteQueue {
   async #start(write: WaitingWrite): Promise<void> {
     const bytes = bytesAtMost(write.operation);
     this.#waiting.delete(write);
-    this.#open.set(write, this.#server.currentTerm());
     this.#openBytes += bytes;
     this.#caughtUpIn = null;
     const hasEnded = await write.start(null);
-    this.#open.delete(write);
     this.#openBytes -= bytes;
     if (!hasEnded) this.#abandonedBytes += bytes;
     this.#proceed();
@@ -165,6 +162,7 @@ export class WriteQueue {
       if (this.#abandonedBytes === 0 && size.measuredIndex >= lastIndex) break;
       if ((await this.#server.call(NO_CHANGE)) === undefined) return false;
       this.#abandonedBytes = 0;
+      this.#packetBytes.clear();
     }
     this.#caughtUpIn = term;
     return true;
