@@ -117,17 +117,21 @@ describe('an upload that the export lacks', () => {
   });
 
   it('is recorded also if the dates of the class list cannot be read', async () => {
-    const list = Buffer.from('name,submitted\nAda Quill,3 Frimaire 2026\nBo Marsh,-');
+    const list = Buffer.from('name,submitted,due\nAda,3 Frimaire 2026,12/03/2026 23:59\nBo,-,');
     const { rows = [] } = await readListOfClass(list, 'list.csv', { submissions: async () => [] });
     const unseenWith = (...attempts: Attempt[]) =>
       uploadFactsOf({ id: 'ada', people: [], rows, attempts }, { at: 0, hash: 'a', from: null })
         .listed;
     expect(unseenWith()).toMatchObject([
-      { unseen: 'a time that cannot be read' },
+      { unseen: 'a time that cannot be read', dues: [] },
       { unseen: null },
     ]);
     const record = recordAfter({ code: 'a' });
     expect(unseenWith({ ...UNDATED, files: async () => [], record })[0]?.unseen).toBeNull();
+    const doubted = recordAfter({ code: 'a', listed: day(1) }, { listed: day(2) });
+    expect(unseenWith({ ...UNDATED, files: async () => [], record: doubted })[0]?.unseen).toBe(
+      day(2),
+    );
   });
 
   it('is recorded beside the time of the kept code', () => {

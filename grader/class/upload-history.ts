@@ -53,12 +53,13 @@ export function uploadFactsOf(submission: ClassSubmission, graded: GradedUpload)
     }));
     return { submitted: null, isLate: null, listed, earlier: [], later: [] };
   }
-  // A time that cannot be read shows only that there is an upload, and this is it.
-  const rows = allRows.map((row) =>
-    Number.isNaN(minuteOf(row.unseen)) ? { ...row, unseen: null } : row,
-  );
   const same = attempt.record ?? records.find((one) => codeHashOf(one) === graded.hash);
   const known = same === undefined ? newUpload(submission, graded) : sameCode(same, graded);
+  // A time that cannot be read may be that of this upload, so it changes nothing in the record.
+  const rows = allRows.map((row) => {
+    const isUnreadable = row.unseen !== null && Number.isNaN(minuteOf(row.unseen));
+    return isUnreadable ? { ...row, unseen: rowIn(known, row)?.unseen ?? null } : row;
+  });
   if (submission.isEarlier) return withRowsOfKept(known, rows);
 
   // The uploads after the one that the code is from. A list has the time of the last one.

@@ -6,6 +6,7 @@ import type { ClassSource } from '../intake/cohort.ts';
 import { repeatedIn, withSameGroupNames } from '../intake/list-match.ts';
 import { tutorialsIn } from '../intake/partners.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
+import { isOrderNeeded } from '../times.ts';
 import { type ClassList, classListOf, type ListedPerson } from './class-list.ts';
 import { type ColumnChoice, columnName } from './columns.ts';
 import { describeList, describeRepeats, type ListOptions } from './description.ts';
@@ -112,6 +113,11 @@ function readLeniently(
     if (!(error instanceof ClassError)) throw error;
     const students = list.students.map((one) => ({ ...one, submitted: null }));
     const rest = timeListOf({ ...list, students }, { columns: new Map([['clock', 'none']]) });
-    return { ...rest, lines: [], problem: error.message };
+    // Without the times, the order of day and month is unknown too.
+    const rows = rest.rows.map(({ dues = [], ...row }) => ({
+      ...row,
+      dues: dues.filter((due) => !isOrderNeeded(due)),
+    }));
+    return { ...rest, rows, lines: [], problem: error.message };
   }
 }
