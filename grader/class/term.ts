@@ -25,13 +25,18 @@ export async function replacedBy({ path, manifest }: LinkedResults): Promise<rea
   const folders: string[] = [];
   for (const replaced of manifest.replaces) {
     const folder = resolve(path, replaced.path);
-    const directory = await ResultsDirectory.open(folder).catch((error: unknown) => {
-      if (error instanceof ClassError) return null;
-      throw error;
-    });
+    const directory = await openOrNull(folder);
     if (directory !== null && (await hashOf(directory)) === replaced.hash) folders.push(folder);
   }
   return folders;
+}
+
+/** Opens results that the user has not named; `null` if they are missing or damaged. */
+export function openOrNull(path: string): Promise<ResultsDirectory | null> {
+  return ResultsDirectory.open(path).catch((error: unknown) => {
+    if (error instanceof ClassError) return null;
+    throw error;
+  });
 }
 
 /** Returns the links of a new results folder. It also replaces everything that `from` has replaced. */

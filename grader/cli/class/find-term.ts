@@ -9,7 +9,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { ResultsDirectory } from '../../class/directory.ts';
 import { countingLabs } from '../../class/gradebook/grading.ts';
-import { courseFileOf, replacedBy } from '../../class/term.ts';
+import { courseFileOf, openOrNull, replacedBy } from '../../class/term.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { readCourse } from '../../grade/course/read.ts';
 import { UsageError } from '../command-line.ts';
@@ -26,6 +26,8 @@ export interface TermHints {
   readonly course: string | undefined;
   /** The file that the command fills. It can lie in the term. */
   readonly sheet: string | undefined;
+  /** The labs of `--lab`. */
+  readonly labs: readonly string[] | undefined;
   /** True if the grades go to the students. Any results can be read as a plain table. */
   readonly isForStudents: boolean;
 }
@@ -39,7 +41,7 @@ export async function findTerm(paths: readonly string[], hints: TermHints): Prom
     const named = await Promise.all(paths.map((path) => ResultsDirectory.open(path)));
     const directories = await withoutReplaced(named);
     const course = await openFound(hints.course, () => courseOfResults(directories));
-    if (hints.isForStudents) await refuseOmissions(directories, course);
+    if (hints.isForStudents) await refuseOmissions(directories, course, hints.labs);
     return { course, directories };
   }
   const course = await openFound(
@@ -108,32 +110,65 @@ function courseAbove(start: string): string | undefined {
   }
 }
 
+/** A folder in a term that looks like results. */
+interface ResultsPlace {
+  readonly path: string;
+  /** False if it lies in a subfolder. */
+  readonly isDirect: boolean;
+}
+
 /**
- * Opens the results of a term: its subfolders, and those of a subfolder that has only results, such as `results/2A`.
+ * Lists the subfolders of a term with results, and those of a subfolder that has only results, such as `results/2A`.
  * Nothing deeper counts, because a student's upload can imitate a results folder.
+ */
+function placesIn(term: string): readonly ResultsPlace[] {
+  const isResults = (path: string): boolean =>
+    ['manifest.json', 'submissions'].every((name) => existsSync(join(path, name)));
+  return subfolders(term).flatMap((folder) => {
+    const isDirect = isResults(folder);
+    const paths = isDirect ? [folder] : subfolders(folder);
+    return paths.every(isResults) ? paths.map((path) => ({ path, isDirect })) : [];
+  });
+}
+
+/** True if results belong to the term in whose folder they were found. */
+function isOfTerm(
+  directory: ResultsDirectory,
+  { isDirect }: ResultsPlace,
+  course: AppliedCourse | null,
+): boolean {
+  if (directory.manifest.shard !== null || countingLabs(directory, course).length === 0)
+    return false;
+  const recorded = courseFileOf(directory);
+  // Results that were moved into a subfolder, such as `old/`, no longer point to the course.
+  if (course === null || recorded === undefined || !existsSync(recorded)) return isDirect;
+  return realpathSync(recorded) === realpathSync(course.course.file);
+}
+
+/**
+ * Opens the results of a term.
+ *
+ * @throws UsageError if the only results of a lab are in a subfolder, and nothing says whether they count.
  */
 async function resultsIn(
   term: string,
   course: AppliedCourse | null,
 ): Promise<readonly ResultsDirectory[]> {
-  const isResults = (path: string): boolean =>
-    ['manifest.json', 'submissions'].every((name) => existsSync(join(path, name)));
-  /** `null` if the results record no course file that exists. */
-  const isOfCourse = (directory: ResultsDirectory): boolean | null => {
-    const recorded = courseFileOf(directory);
-    if (course === null || recorded === undefined || !existsSync(recorded)) return null;
-    return realpathSync(recorded) === realpathSync(course.course.file);
-  };
   const found: ResultsDirectory[] = [];
-  for (const folder of subfolders(term)) {
-    const isDirect = isResults(folder);
-    const paths = isDirect ? [folder] : subfolders(folder);
-    for (const path of paths.every(isResults) ? paths : []) {
-      const directory = await ResultsDirectory.open(path);
-      // Results that were moved into a subfolder, such as `old/`, no longer point to the course.
-      const counts = (isOfCourse(directory) ?? isDirect) && directory.manifest.shard === null;
-      if (counts && countingLabs(directory, course).length > 0) found.push(directory);
-    }
+  const unclear: ResultsDirectory[] = [];
+  for (const place of placesIn(term)) {
+    const directory = await ResultsDirectory.open(place.path);
+    const { courseFile, shard } = directory.manifest;
+    if (isOfTerm(directory, place, course)) found.push(directory);
+    else if (courseFile === null && shard === null) unclear.push(directory);
+  }
+  const labs = found.flatMap((one) => countingLabs(one, course));
+  for (const directory of unclear) {
+    const lab = countingLabs(directory, course).find((one) => !labs.includes(one));
+    if (lab === undefined) continue;
+    throw new UsageError(
+      `${directory.path} has the only results of lab ${lab}, but does not record its course. Move it into ${resolve(term)} if it counts, and out of that folder if not. Or name the folders of the results.`,
+    );
   }
   return found;
 }
@@ -166,27 +201,28 @@ async function withoutReplaced(
 async function refuseOmissions(
   named: readonly ResultsDirectory[],
   course: AppliedCourse | null,
+  selected: readonly string[] | undefined,
 ): Promise<void> {
   const places = new Map(named.map(({ path }) => [realpathSync(path), path]));
   const labs = named.flatMap((one) => countingLabs(one, course));
   const lackingCredit = (course?.course.columns ?? [])
-    .filter((column) => column.labs.every((lab) => labs.includes(lab)))
+    .filter((column) => column.labs.every((lab) => (selected ?? labs).includes(lab)))
     .flatMap(({ extraCredit = [] }) => extraCredit.filter((lab) => !labs.includes(lab)));
   const terms =
     course === null ? named.map(({ path }) => join(path, '..')) : [dirname(course.course.file)];
-  for (const term of new Set(terms)) {
-    for (const other of await resultsIn(term, course)) {
-      if (places.has(realpathSync(other.path))) continue;
-      const advice = 'Name it, or move it into a subfolder, such as old/, if it must not count.';
-      const [replaced] = (await replacedBy(other)).flatMap(
-        (path) => places.get(realpathSync(path)) ?? [],
-      );
-      if (replaced !== undefined)
-        throw new UsageError(`${other.path} has replaced ${replaced}. ${advice}`);
-      const lab = countingLabs(other, course).find((one) => lackingCredit.includes(one));
-      if (lab !== undefined)
-        throw new UsageError(`${other.path} has the extra credit of lab ${lab}. ${advice}`);
-    }
+  const advice = 'Name it, or move it into a subfolder, such as old/, if it must not count.';
+  for (const place of [...new Set(terms)].flatMap(placesIn)) {
+    if (places.has(realpathSync(place.path))) continue;
+    const other = await openOrNull(place.path);
+    if (other === null || !isOfTerm(other, place, course)) continue;
+    const [replaced] = (await replacedBy(other)).flatMap(
+      (path) => places.get(realpathSync(path)) ?? [],
+    );
+    if (replaced !== undefined)
+      throw new UsageError(`${other.path} has replaced ${replaced}. ${advice}`);
+    const lab = countingLabs(other, course).find((one) => lackingCredit.includes(one));
+    if (lab !== undefined)
+      throw new UsageError(`${other.path} has the extra credit of lab ${lab}. ${advice}`);
   }
 }
 

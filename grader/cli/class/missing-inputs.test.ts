@@ -217,6 +217,18 @@ describe('the term', () => {
     expect((await term.gradebook(required, extra, ...options)).grades).toEqual({ ada: 30 });
   });
 
+  it('does not pass over the only results of a lab, if they record no course', async () => {
+    const term = new Term();
+    const course = ['--course', term.write('course.yaml', 'version: 3\nlabs: { 2A: {}, 2B: {} }')];
+    const named = term.results('results-2A', ['2A'], [{ id: 'ada' }], 1);
+    term.results('results/2A', ['2A'], [{ id: 'ada' }], 1);
+    expect(await term.gradebook(...course)).toMatchObject({ code: 0 });
+    term.results('results/2B', ['2B'], [{ id: 'ada' }], 1);
+    expect((await term.gradebook(...course)).text).toContain('2B has the only results of lab 2B');
+    term.write('results/2B/manifest.json', 'damaged');
+    expect(await term.gradebook(named, '--student', 'ada')).toMatchObject({ code: 0 });
+  });
+
   it('is found through results that lie elsewhere, and is missed aloud', async () => {
     const term = new Term();
     const results = await grade(term, 'elsewhere/results', '2026-12-01 09:00');
