@@ -23,7 +23,12 @@ function killer(folder: string, changes: number): string {
       const change = fs.promises[name];
       fs.promises[name] = (path, ...rest) => change(path, ...rest).then(() => count(path));
     }
-    const { writeFileSync } = fs;
+    const { writeFile, writeFileSync } = fs;
+    fs.writeFile = (path, content, options, done) =>
+      writeFile(path, content, options, (error) => {
+        count(path);
+        done(error);
+      });
     fs.writeFileSync = (path, ...rest) => {
       writeFileSync(path, ...rest);
       count(path);
