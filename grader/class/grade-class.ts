@@ -26,7 +26,7 @@ import { type ClassSource, type Cohort, findCohort, refuseUnmatched } from './in
 import { skeletonFiles } from './intake/find-raft.ts';
 import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
-import { manifestOf, regradeOf } from './manifest.ts';
+import { manifestOf, otherKitOf, regradeOf } from './manifest.ts';
 import { recordedRows, submissionsOf } from './regrade.ts';
 import { BASE_FILE, rememberedBase, rememberFolders } from './remembered-folders.ts';
 import { type EarlierGrading, reuseGrades } from './reuse.ts';
@@ -104,6 +104,9 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   }
 }
 
+const OF_OTHER_KIT =
+  'Another version of the kit gave them. To test everybody with this one, use class grade.';
+
 /** Opens the results folder, gives each submission a reused or a new grade, and writes the summaries. */
 async function gradeCohort(
   grading: ClassGrading,
@@ -160,7 +163,8 @@ async function gradeCohort(
       : await reuseGrades(earlier, directory, gradable, opener);
   const reused = gradable.length - waiting.length;
   if (reused > 0) {
-    print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
+    const advice = otherKitOf(directory.manifest) === null ? '' : ` ${OF_OTHER_KIT}`;
+    print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.${advice}`);
   }
 
   // Grades the rest, and records who is still without a grade.
