@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
 import { decodeText } from '../base/decode.ts';
-import { readJson } from '../trace/saved-json.ts';
+import { readJson } from '../base/saved-json.ts';
 import { OWN_SCHEMA } from '../trace/schemas.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, type ResultsDirectory } from './directory.ts';

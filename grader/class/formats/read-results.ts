@@ -2,8 +2,8 @@
 
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import { isRecord } from '../../base/objects.ts';
+import { type FileContent, JsonError, readJson } from '../../base/saved-json.ts';
 import schema from '../../run/report/results.schema.json' with { type: 'json' };
-import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { type OldResults, oldResultsSchema, upgradeResults } from '../upgrade/results.ts';
 import { type Results, ResultsError } from './results.ts';

@@ -1,6 +1,6 @@
 /** Reads the `manifest.json` of any release as today's manifest. */
 import { isRecord } from '../../base/objects.ts';
-import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
+import { type FileContent, JsonError, readJson } from '../../base/saved-json.ts';
 import { ClassError } from '../class-error.ts';
 import { isManifest, MANIFEST_VERSION, type Manifest } from '../manifest.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';

@@ -7,9 +7,9 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { readJson } from '../../base/saved-json.ts';
 import type { RunReport } from '../../class/formats/test-result.ts';
 import { OutputFile } from '../../output/file.ts';
-import { readJson } from '../../trace/saved-json.ts';
 
 export function reportsFileOf(resultsFile: string): string {
   return `${resultsFile}.reports`;

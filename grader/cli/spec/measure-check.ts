@@ -7,6 +7,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeText } from '../../base/decode.ts';
+import { JsonError, readJson } from '../../base/saved-json.ts';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import { withParents } from '../../formal/tla/mistakes/expressions.ts';
@@ -42,7 +43,6 @@ import { familyOf, specFile } from '../../formal/tla/tlc/models.ts';
 import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
 import { OutputFolder } from '../../output/folder.ts';
 import { readFiles } from '../../publish/handout/files.ts';
-import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { read } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';

@@ -2,7 +2,7 @@ import { Ajv } from 'ajv';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { labs } from '../../../labs/index.ts';
-import type { FileContent } from '../../trace/saved-json.ts';
+import type { FileContent } from '../../base/saved-json.ts';
 import { applyCourse } from './apply.ts';
 import { CourseError } from './course.ts';
 import { exampleCourse, schemaText } from './example.ts';

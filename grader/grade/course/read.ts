@@ -7,8 +7,8 @@
  */
 import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
+import type { FileContent } from '../../base/saved-json.ts';
 import type { Lab } from '../../run/lab.ts';
-import type { FileContent } from '../../trace/saved-json.ts';
 import {
   type Course,
   type CourseColumn,

@@ -11,8 +11,8 @@ import {
   visit,
 } from 'yaml';
 import { decodeText, STRAY_BYTE } from '../../base/decode.ts';
+import type { FileContent } from '../../base/saved-json.ts';
 import { plainly } from '../../run/report/visible.ts';
-import type { FileContent } from '../../trace/saved-json.ts';
 import { CourseError } from './course.ts';
 
 /** The keys that lead to a value, such as `['labs', '2A', 'drop', '0']`. */

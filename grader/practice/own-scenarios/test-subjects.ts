@@ -6,10 +6,10 @@
  * Students get them as one file of minified code.
  */
 
+import { type FileContent, readJson } from '../../base/saved-json.ts';
 import type { Feature } from '../../run/lab.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
-import { type FileContent, readJson } from '../../trace/saved-json.ts';
 
 export interface TestSubject {
   readonly id: string;

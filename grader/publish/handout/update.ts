@@ -4,9 +4,9 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRecord } from '../../base/objects.ts';
+import { JsonError, readJson } from '../../base/saved-json.ts';
 import { type FileMap, removeFiles, writeFiles } from '../../output/folder.ts';
 import { counted } from '../../run/report/words.ts';
-import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { jsonText, zipped } from './files.ts';
 
 /**
@@ -41,7 +41,7 @@ export async function updateFiles(
       const hasAdditions = text !== ofKit.toString();
       if (hasAdditions)
         notes.push(
-          "package.json has your additions, and the kit's values for the rest. If you added packages, run npm install before npm ci.",
+          "package.json has the kit's values, and keeps its other entries. If you added packages, run npm install before npm ci.",
         );
     }
     if (!old.equals(Buffer.from(merged.get(path) ?? ''))) replaced.set(path, old);

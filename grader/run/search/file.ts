@@ -4,10 +4,10 @@
 
 import { safeParse } from 'valibot';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { type FileContent, JsonError, readJson } from '../../base/saved-json.ts';
 import { WrongShape } from '../../sim/field.ts';
 import { checkMessage } from '../../sim/shape.ts';
 import { ADMINISTRATOR, type AdminRequest, isAdminRequest } from '../../trace/administrator.ts';
-import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { PuppetStep, Schedule, ScheduleStep } from '../schedule.ts';
 import { type TimedSchedule, withoutTimes } from '../timed-schedule.ts';

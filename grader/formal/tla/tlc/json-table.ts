@@ -1,7 +1,7 @@
 /** Reads the tables of a specification, such as `steps.json`. Users edit them. */
 import { existsSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
-import { JsonError, readJson } from '../../../trace/saved-json.ts';
+import { JsonError, readJson } from '../../../base/saved-json.ts';
 import { TableError } from '../error.ts';
 
 /**

@@ -94,7 +94,7 @@ async function readTable(file: string): Promise<readonly Weakening[]> {
     model: v.string(),
     constants: v.record(v.string(), constant),
     violates: v.string(),
-    steps: v.number(),
+    steps: v.optional(v.number(), 0),
     story: v.optional(v.string(), ''),
     source: v.optional(v.string(), ''),
     checks: v.exactOptional(v.array(v.string())),

@@ -1,6 +1,6 @@
 /** Reads JSON files as editors and shells save them. The result and the errors are the same on every Node.js. */
 import { evaluate, parse } from '@humanwhocodes/momoa';
-import { decodeExactly } from '../base/decode.ts';
+import { decodeExactly } from './decode.ts';
 
 /** The content of a file: its bytes, or its text. */
 export type FileContent = Uint8Array | string;
