@@ -93,8 +93,9 @@ it.each(shard(goStages.slice(1, 2), []))(
       '--base',
       base,
     );
+    // Nothing is left of their code without the base.
     expect(readFileSync(join(out, 'report.html'), 'utf8')).toContain(
-      'No two submissions have similar code.',
+      'Fewer than two submissions have enough code to compare',
     );
   },
 );
