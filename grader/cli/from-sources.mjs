@@ -135,6 +135,7 @@ async function build() {
     entryNames: '[name]',
     splitting: true,
     sourcemap: 'linked',
+    // These packages look for other files beside themselves.
     external: [
       '@typescript/native',
       'esbuild',
@@ -143,7 +144,7 @@ async function build() {
       'typedoc',
       'typescript',
       'web-tree-sitter',
-    ], // They look for other files beside themselves.
+    ],
     define: { 'import.meta.url': '$url' },
   });
   // In one build, the common sources of the programs are parsed once.

@@ -39,7 +39,7 @@ async function buildWorker(): Promise<string> {
     outExtension: { '.js': '.mjs' },
     splitting: true,
     // These packages look for other files beside themselves.
-    external: ['esbuild', 'typedoc', 'typescript', 'web-tree-sitter'],
+    external: ['@typescript/native', 'esbuild', 'typedoc', 'typescript', 'web-tree-sitter'],
     define: { 'import.meta.url': '$url' },
     plugins: [sourceUrls],
   });
