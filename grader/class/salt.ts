@@ -109,6 +109,6 @@ export function seedChoiceOf(
     );
   }
   throw new ClassError(
-    `${path} was graded with a salt that is not in ${saltFile(terms[0] ?? '.')}; add the --salt of that grading or, if the kit chose it, restore that file`,
+    `${path} was graded with a salt that is not in ${saltFile(terms[0] ?? '.')}; add --salt <word> as in that grading or, if the kit chose the salt, restore that file`,
   );
 }
