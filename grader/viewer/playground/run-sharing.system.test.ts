@@ -4,6 +4,7 @@ import { keyOf } from '../../run/in-flight.ts';
 import type { Judged } from '../../run/search/player.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { withoutTimes } from '../../run/timed-schedule.ts';
+import { SEED } from '../../testing/seed.test-helper.ts';
 import { recordedStories } from '../bundles/recorded-stories.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import type { AnyStory } from '../stories/record.ts';
@@ -97,6 +98,8 @@ it('any run that a user can click together has the same events and the same scre
     },
   );
   fc.assert(property, { numRuns: 50 });
+  // Another seed can miss a rare kind of action.
+  if (SEED !== 1) fc.assert(property, { numRuns: 50, seed: 1 });
   expect([...kinds]).toEqual(
     expect.arrayContaining(['crash', 'restart', 'partition', 'lose', 'clientRequest', 'say']),
   );
