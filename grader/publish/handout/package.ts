@@ -31,7 +31,7 @@ export async function packageContent(): Promise<FileMap> {
     await kitText('typedoc.json'),
   );
   const command = 'grader/cli/entries/package-kit.ts';
-  const scripts = readScripts();
+  const scripts = await readScripts();
   const files = new Map([
     ...(await engineFiles({ command, programs: ALL_PROGRAMS, more: await library(entryPoints) })),
     ...below('lib', await declarations(entryPoints)),

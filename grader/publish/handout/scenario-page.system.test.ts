@@ -6,7 +6,7 @@ import { raftLab } from '../../testing/run.test-helper.ts';
 import { labPages, scenarioPage } from './scenario-page.ts';
 import { readScripts } from './scenario-scripts.ts';
 
-const all = readScripts();
+const all = await readScripts();
 const page = scenarioPage(lab2B, all);
 
 describe('the page of the scenarios', () => {

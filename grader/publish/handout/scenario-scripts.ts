@@ -14,7 +14,14 @@
  */
 import { join, relative, sep } from 'node:path';
 import * as ts from '@typescript/native/ast';
-import { API, type Checker, ModuleKind, type Program, SymbolFlags } from '@typescript/native/sync';
+import {
+  API,
+  type Checker,
+  type Symbol as CodeSymbol,
+  ModuleKind,
+  type Program,
+  SymbolFlags,
+} from '@typescript/native/async';
 import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { anchorOf, type LabScripts } from './scenario-page.ts';
@@ -23,108 +30,145 @@ import { anchorOf, type LabScripts } from './scenario-page.ts';
 const EXPLAINED = /^(labs\/|grader\/(run\/scenario\.ts|service\/))/;
 
 /** Returns the scripts by the ids of their labs. */
-export function readScripts(): Readonly<Record<string, LabScripts>> {
-  // The native compiler runs in a process of its own.
+export async function readScripts(): Promise<Readonly<Record<string, LabScripts>>> {
+  // The native compiler runs in a process of its own. Its synchronous interface hangs under Wine.
   const compiler = new API({ cwd: ROOT });
   try {
     const options = { module: ModuleKind.Preserve, lib: ['lib.es2023.d.ts'], types: [] };
-    return scriptsIn(compiler.createProgram([join(ROOT, 'labs/optional.ts')], options));
+    return await scriptsIn(await compiler.createProgram([join(ROOT, 'labs/optional.ts')], options));
   } finally {
-    compiler.close();
+    await compiler.close();
   }
 }
 
-function scriptsIn(program: Program): Readonly<Record<string, LabScripts>> {
+async function scriptsIn(program: Program): Promise<Readonly<Record<string, LabScripts>>> {
   const { checker } = program.getProject();
-  const rows = program
-    .getSourceFileNames()
-    .filter((name) => inKit(name).startsWith('labs/'))
-    .flatMap((name) => program.getSourceFile(name) ?? [])
+  // Each file is fetched here, and only once. So a helper is always the same object.
+  const names = (await program.getSourceFileNames()).filter((name) => EXPLAINED.test(inKit(name)));
+  const files = await Promise.all(names.map((name) => program.getSourceFile(name)));
+  const rows = files
+    .flatMap((file) => (file && inKit(file.fileName).startsWith('labs/') ? file : []))
     .flatMap(nodesIn)
     .filter(ts.isPropertyAssignment);
   // The key of a row begins with its lab, as in `'2A.1'`.
   const rowsOf = (lab: string) =>
     rows.filter(({ name }) => ts.isStringLiteral(name) && name.text.startsWith(`${lab}.`));
-  return Object.fromEntries(allLabs.map(({ id }) => [id, formatScripts(rowsOf(id), checker)]));
+  const labs = allLabs.map(async ({ id }) => [id, await formatScripts(rowsOf(id), checker)]);
+  return Object.fromEntries(await Promise.all(labs));
 }
 
 /** Formats the scripts of one lab's rows, and all helpers that they use. */
-function formatScripts(rows: readonly ts.PropertyAssignment[], checker: Checker): LabScripts {
+async function formatScripts(
+  rows: readonly ts.PropertyAssignment[],
+  checker: Checker,
+): Promise<LabScripts> {
   const usedHelpers = new Set<ts.Declaration>();
   /**
    * Returns a code block with links to the helpers that it uses, and adds those to `usedHelpers`.
    *
    * @param end - The position at which to cut the code, to hide a body. Cut code gets no links.
    */
-  const format = (nodes: readonly ts.Node[], end?: number): string => {
+  const format = async (nodes: readonly ts.Node[], end?: number): Promise<string> => {
     const searched = end === undefined ? nodes.flatMap(nodesIn) : [];
-    const used = helpersAt(searched, checker).filter((helper) => !nodes.includes(helper));
+    const used = (await helpersAt(searched, checker)).filter((helper) => !nodes.includes(helper));
     for (const helper of used) usedHelpers.add(helper);
     const links = [...new Set(used.map(nameOf))].map((name) => `[${name}](#${anchorOf(name)})`);
     const code = nodes.map((node) => codeOf(node, end)).join(',\n');
     const block = `\`\`\`ts\n${code}\n\`\`\``;
     return links.length === 0 ? block : `${block}\n\nUses ${links.join(', ')}.`;
   };
-  const scripts = rows.map((row) => {
-    const quotedId = row.name.getText();
-    return [quotedId.slice(1, -1), format(scriptFields(row, checker))];
-  });
+  const scripts = await Promise.all(
+    rows.map(async (row) => {
+      const quotedId = row.name.getText();
+      return [quotedId.slice(1, -1), await format(await scriptFields(row, checker))];
+    }),
+  );
   const helpers: string[] = [];
   // The loop also visits the helpers that it adds.
   for (const helper of usedHelpers) {
     const keepsBody = rows.some((row) => row.getSourceFile() === helper.getSourceFile());
     const end = keepsBody ? undefined : bodyStart(helper);
-    helpers.push(`### ${nameOf(helper)}\n\n${format([helper], end)}`);
+    helpers.push(`### ${nameOf(helper)}\n\n${await format([helper], end)}`);
   }
   helpers.sort(new Intl.Collator('en').compare);
   return { scripts: Object.fromEntries(scripts), helpers };
 }
 
 /** Returns the definitions of a row's `setup` and `play`. */
-function scriptFields(
+async function scriptFields(
   { initializer: row, parent: table }: ts.PropertyAssignment,
   checker: Checker,
-): readonly ts.Node[] {
+): Promise<readonly ts.Node[]> {
   // The defaults are the first argument in `scenarios(defaults, table)`. Without such a call, only the row counts.
   const [defaults = row] = ts.isCallExpression(table.parent) ? table.parent.arguments : [];
-  // The last definition of a field counts, so a row overrides the defaults of its table.
-  return ['setup', 'play'].flatMap((field) =>
-    [defaults, row].flatMap((object) => fieldsIn(object, field, checker)).slice(-1),
-  );
+  return flatMapAsync(['setup', 'play'], async (field) => {
+    const all = await flatMapAsync([defaults, row], (object) => fieldsIn(object, field, checker));
+    // The last definition of a field counts, so a row overrides the defaults of its table.
+    return all.slice(-1);
+  });
 }
 
 /**
  * Returns the definitions of a field in an object, and in the objects that it spreads. If an expression is no object
  * literal but has the field, such as a call, the whole expression counts as the definition.
  */
-function fieldsIn(node: ts.Node, name: string, checker: Checker): readonly ts.Node[] {
-  const [helper] = helpersAt([node], checker);
+async function fieldsIn(
+  node: ts.Node,
+  name: string,
+  checker: Checker,
+): Promise<readonly ts.Node[]> {
+  const [helper] = await helpersAt([node], checker);
   // If the node names a constant, look at that constant's value.
   const constant = helper !== undefined && ts.isVariableDeclaration(helper) ? helper : undefined;
   const value = constant?.initializer ?? node;
-  if (!ts.isObjectLiteralExpression(value))
-    return checker.getPropertyOfType(checker.getTypeAtLocation(value), name) ? [value] : [];
-  return value.properties.flatMap((property) => {
+  if (!ts.isObjectLiteralExpression(value)) {
+    const field = await checker.getPropertyOfType(await checker.getTypeAtLocation(value), name);
+    return field === undefined ? [] : [value];
+  }
+  return flatMapAsync(value.properties, async (property) => {
     if (ts.isSpreadAssignment(property)) return fieldsIn(property.expression, name, checker);
     return property.name.getText() === name ? [property] : [];
   });
 }
 
-/** Returns the declarations of the helpers that these nodes name. It asks the compiler once, and not for each node. */
-function helpersAt(nodes: readonly ts.Node[], checker: Checker): readonly ts.Declaration[] {
+/** The helper behind each symbol, or none. Most symbols occur many times, and each question to the compiler is slow. */
+const helperBySymbol = new WeakMap<CodeSymbol, Promise<readonly ts.Declaration[]>>();
+
+/** Returns the declarations of the helpers that these nodes name. */
+async function helpersAt(
+  nodes: readonly ts.Node[],
+  checker: Checker,
+): Promise<readonly ts.Declaration[]> {
   const names = nodes.filter(ts.isIdentifier);
-  const symbols = checker.getSymbolAtLocation(names);
-  return names.flatMap(({ parent }, at) => {
+  if (names.length === 0) return [];
+  const symbols = await checker.getSymbolAtLocation(names);
+  return flatMapAsync(names, async ({ parent }, at) => {
     // In `{ play }`, we want the variable `play`, and not the property.
     const symbol = ts.isShorthandPropertyAssignment(parent)
-      ? checker.getShorthandAssignmentValueSymbol(parent)
+      ? await checker.getShorthandAssignmentValueSymbol(parent)
       : symbols[at];
     if (symbol === undefined) return [];
-    // An imported name is an alias of the exported one.
-    const isAlias = (symbol.flags & SymbolFlags.Alias) !== 0;
-    const found = (isAlias ? checker.getAliasedSymbol(symbol) : symbol).valueDeclaration?.resolve();
-    return found !== undefined && isHelper(found) ? [found] : [];
+    const helper = helperBySymbol.get(symbol) ?? helperOf(symbol, checker);
+    helperBySymbol.set(symbol, helper);
+    return helper;
   });
+}
+
+async function helperOf(symbol: CodeSymbol, checker: Checker): Promise<readonly ts.Declaration[]> {
+  // An imported name is an alias of the exported one.
+  const isAlias = (symbol.flags & SymbolFlags.Alias) !== 0;
+  const { valueDeclaration } = isAlias ? await checker.getAliasedSymbol(symbol) : symbol;
+  // The files of TypeScript's library are large, and have no helper.
+  if (valueDeclaration === undefined || valueDeclaration.path.endsWith('.d.ts')) return [];
+  const found = await valueDeclaration.resolve();
+  return found !== undefined && isHelper(found) ? [found] : [];
+}
+
+async function flatMapAsync<Item, Result>(
+  items: readonly Item[],
+  map: (item: Item, at: number) => Promise<readonly Result[]>,
+): Promise<readonly Result[]> {
+  return (await Promise.all(items.map(map))).flat();
 }
 
 /** True for a top-level function, constant or class, or a method, in a file that a page explains. */
