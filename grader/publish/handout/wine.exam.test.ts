@@ -20,7 +20,7 @@ const COMMANDS = [
   ['grade class/wrong --scenario 2A.11 --seeds 1 --trace made/raft.jsonl', 1],
   ['grade class/right --scenario 3A.14 --seeds 1 --trace made/service.jsonl', 0],
   [
-    'class grade class --scenario 2A.11 2S.1 3A.1 --seeds 1 --salt pepper --jobs 1 --out made/results',
+    'class grade class --scenario 2A.11 2S.1 3A.1 --seeds 1 --salt pepper --sandbox process --jobs 1 --out made/results',
     0,
   ],
 ] as const;
