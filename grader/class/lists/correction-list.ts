@@ -13,6 +13,8 @@ export interface Correction extends NamedPerson {
   readonly points: number;
   /** True for `=80`, which sets the points of the lab. */
   readonly isTotal: boolean;
+  /** True for `80`, without `+`, `-` or `=`. A spreadsheet saves both `+80` and `=80` like that. */
+  readonly isBare: boolean;
   readonly reason: string;
   /** The file and the line. */
   readonly source: string;
@@ -26,6 +28,9 @@ const HEADINGS = {
 
 /** The start of `=80`. A spreadsheet needs `'` before it, and can keep that. */
 const EQUALS = /^'?[=＝]\s*/;
+
+/** The start of a number without a sign. */
+const UNSIGNED = /^'?[\d.,]/;
 
 /** The id of a lab, separators, and a digit, as in `2A; 5`. */
 const LAB_AND_NUMBER = /\d[A-Z]\W+\d/i;
@@ -82,7 +87,8 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
     const [first = '', second] = Object.values(person);
     const isKindUnknown = isMixed && !second;
     const student = { id: person.login ?? first, person: isKindUnknown ? {} : person };
-    return { ...student, lab, points, isTotal, reason: reason.replace(/\s+/g, ' '), source };
+    const amount = { points, isTotal, isBare: UNSIGNED.test(number.normalize('NFKC')) };
+    return { ...student, lab, ...amount, reason: reason.replace(/\s+/g, ' '), source };
   });
 }
 

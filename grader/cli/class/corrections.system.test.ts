@@ -177,6 +177,28 @@ describe('a list of corrections', () => {
     expect(text + (await book(list, '--student', 'ada')).file).not.toContain('\u001b[2J');
   });
 
+  it.each([
+    ['ada,2A,80,oral exam', 'line 2 has 80'],
+    ['ada,2A,0,copied', 'line 2 has 0'],
+    ['ada,2A,-30,style\nada,2A,５０,oral exam', 'line 3 has 50'],
+    ['ada,2B,+10,design\nada,2B,80,oral exam', 'line 3 has 80'],
+  ])('doubts %j, which may have lost its = in a spreadsheet', async (rows, detail) => {
+    const { code, table, text } = await book(HEAD + rows);
+    expect([code, table[0]?.counts, table[1]?.counts]).toEqual([3, 'not graded', '100']);
+    expect(text).toContain(`list.csv, ${detail}`);
+  });
+
+  it.each([
+    ["ada,2A,'+80,a", '180'],
+    ["ada,2A,'=80,a", '80'],
+    ['ada,2A,49,a', '149'],
+    ['ada,2B,80,both meanings agree', '180'],
+    ['ada,2A,80,a\nada,2A,=70,b', '70'],
+  ])('has no doubt about %j', async (rows, counts) => {
+    const { code, table } = await book(HEAD + rows);
+    expect([code, table[0]?.counts]).toEqual([0, counts]);
+  });
+
   it('refuses two rows that set the same points', async () => {
     const { code, text } = await book(`${HEAD}ada,2A,=5,x\n4100,2A,=6,y`);
     expect([code, text]).toEqual([

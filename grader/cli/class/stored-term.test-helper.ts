@@ -16,6 +16,7 @@ import {
   LABS,
   type PlatformName,
   SCENARIOS,
+  signed,
 } from './term-generator.test-helper.ts';
 
 /** The work of one student or group for one assignment. */
@@ -94,7 +95,8 @@ export class StoredTerm {
   writeCorrections(...more: readonly string[]): void {
     // Two rows that are equal even in their reasons are refused.
     const rows = this.drawn.corrections.map(
-      ({ student, lab, points }, at) => `${PEOPLE[student]?.login},${lab},${points},by hand ${at}`,
+      ({ student, lab, points }, at) =>
+        `${PEOPLE[student]?.login},${lab},${signed(points)},by hand ${at}`,
     );
     this.files.write('corrections.csv', ['student,lab,points,reason', ...rows, ...more].join('\n'));
   }

@@ -100,6 +100,9 @@ const latePolicies = fc.record({
 
 export const correctionPoints = fc.constantFrom(-2.5, 10, 30, -500);
 
+/** A correction's points with their sign, without which a large number is in doubt. */
+export const signed = (points: number): string => (points > 0 ? `+${points}` : `${points}`);
+
 const corrections = fc.record({
   student: students,
   lab: fc.constantFrom(...LABS),

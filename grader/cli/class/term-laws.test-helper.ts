@@ -13,6 +13,7 @@ import {
   type DrawnTerm,
   LABS,
   SCENARIOS,
+  signed,
   students,
   terms,
 } from './term-generator.test-helper.ts';
@@ -136,7 +137,7 @@ const correctionChangesOnlyNamed = fc.asyncProperty(
         'stranger with the last name': [`Zed ${last}`, []],
         'longer login': [`${login}-2`, []],
       }[naming] as [string, readonly number[]];
-      term.writeCorrections(`"${text}",${lab},${points},one more`);
+      term.writeCorrections(`"${text}",${lab},${signed(points)},one more`);
       if (named.length === 0) {
         expect(await term.gradebook(), text).toMatchObject({ code: 2, file: '' });
         continue;
