@@ -12,6 +12,13 @@ it.each([
   ['0.8.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
   ['0.9.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
   ['0.14.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
+  [
+    '0.16.0',
+    {
+      time: expect.any(Number),
+      files: { 'raft.ts': '// mine\n', 'log.ts': '// log\n', 'votes.ts': '' },
+    },
+  ],
 ])('the work that release %s stored in a browser opens whole', (version, downloaded) => {
   const file = filesOfRelease(version)('lab-page.json');
   const browser = new FakeBrowser(Object.entries(JSON.parse(readFileSync(file, 'utf8'))));

@@ -15,11 +15,12 @@ import { readSubjects, subjectsText } from '../../practice/own-scenarios/test-su
 import { openDataFolder } from '../../real-cluster/data-folder.ts';
 import { RealCluster } from '../../real-cluster/real-cluster.ts';
 import { resultsText } from '../../run/report/results.ts';
-import { readSchedule, scheduleText } from '../../run/search/file.ts';
+import { readTimedSchedule, scheduleText } from '../../run/search/file.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { readServiceTrace } from '../../service/trace/file.ts';
 import { serviceTraceText } from '../../service/trace/lines.ts';
 import { readTrace, traceText } from '../../trace/file.ts';
+import { readRunLink } from '../../viewer/playground/run-link.ts';
 import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
@@ -32,9 +33,9 @@ function valuesIn(content: string, file: string): readonly unknown[] {
 const results = (stored: string): string => resultsText(readResults(stored));
 /** Reads and writes a manifest, without the links that its upgrade adds. */
 function manifest(stored: string): string {
-  const { courseFile, replaces, ...others } = JSON.parse(
-    manifestText(readManifest(stored, 'manifest.json')),
-  );
+  const again = manifestText(readManifest(stored, 'manifest.json'));
+  if ('replaces' in JSON.parse(stored)) return again;
+  const { courseFile, replaces, ...others } = JSON.parse(again);
   expect([courseFile, replaces]).toEqual([null, []]);
   return JSON.stringify(others);
 }
@@ -47,18 +48,19 @@ describe.each([
   { release: '0.8.0', schedule: 5, grades: 5 },
   { release: '0.9.0', schedule: 5, grades: 6 },
   { release: '0.14.0', schedule: 5, grades: 6 },
-])('release $release', ({ release, schedule, grades }) => {
+  { release: '0.16.0', schedule: 6, grades: 7, manifests: 3, trace: 3 },
+])('release $release', ({ release, schedule, grades, manifests, trace }) => {
   const at = filesOfRelease(release);
   const text = (path: string): string => readFileSync(at(path), 'utf8');
 
   it.each<[file: string, version: number, again: (stored: string) => string]>([
-    ['trace.jsonl', 2, (stored) => traceText(readTrace(stored))],
+    ['trace.jsonl', trace ?? 2, (stored) => traceText(readTrace(stored))],
     ['service-trace.jsonl', 1, (stored) => serviceTraceText(readServiceTrace(stored))],
-    ['schedule.json', schedule, (stored) => scheduleText(readSchedule(stored))],
+    ['schedule.json', schedule, (stored) => scheduleText(readTimedSchedule(stored))],
     ['grade.json', grades, results],
     ['course/results/submissions/bob/result.json', grades, results],
-    ['results/manifest.json', 1, manifest],
-    ['course/results/manifest.json', 2, manifest],
+    ['results/manifest.json', manifests ?? 1, manifest],
+    ['course/results/manifest.json', manifests ?? 2, manifest],
     [
       'policy.json',
       1,
@@ -224,5 +226,35 @@ describe('the new formats of release 0.14.0', () => {
     expect(stored).toMatchObject({ version: 1, reports: readReports(grade) });
     const { text: converted } = await raftLab('convert', grade, '--to', 'gradescope');
     expect(converted).toContain('Look at raft.ts:186, where #5 set votedFor.');
+  });
+});
+
+describe('the new formats of release 0.16.0', () => {
+  const labFiles = filesOfRelease('0.16.0-labs');
+  const at = (path: string): string => labFiles(`term/${path}`);
+  const text = (path: string): string => readFileSync(at(path), 'utf8');
+  const course = ['--course', at('course.yaml')];
+
+  it('the term finds its regrade, its times and its extension, and gives the same import', async () => {
+    expect(text('course.yaml')).toMatch(/^version: 3$/m);
+    const record = JSON.parse(text('results-2A-2/submissions/Cyd Fern_103/submission.json'));
+    expect(record).toMatchObject({ version: 4 });
+    const files = ['--export', at('moodle.csv'), '--out', at('now.csv')];
+    const printed = await raftLab('class', 'gradebook', ...course, ...files);
+    expect(printed.code, printed.text).toBe(0);
+    expect(text('now.csv')).toBe(text('moodle-import.csv'));
+  });
+
+  it("a new grading takes the term's salt", async () => {
+    const submissions = filesOfRelease('0.16.0')('submissions');
+    const runs = ['--scenario', '2A.11', '--seeds', '1', '--out', at('trials/new')];
+    await raftLab('class', 'grade', submissions, ...course, ...runs);
+    const saltOf = (results: string) => JSON.parse(text(`${results}/manifest.json`)).saltHash;
+    expect(saltOf('trials/new')).toBe(saltOf('results-2B'));
+  });
+
+  it('a link has the run of its download', () => {
+    const stored = (path: string): string => readFileSync(filesOfRelease('0.16.0')(path), 'utf8');
+    expect(readRunLink(stored('link.txt'))).toEqual(readTimedSchedule(stored('schedule.json')));
   });
 });
