@@ -134,7 +134,9 @@ labs:
       expect(await kitRuns('course', 'check', '--raft', right)).toContain('passed by 1 Raft');
 
       cpSync(wrong, join(folder, 'class/wrong'), { recursive: true });
-      await kitRuns('class', 'grade', 'class', '--seeds', '1', '--traces', '1');
+      // Without --seed, the class and the autograder get different secret seeds.
+      const seeds = ['--seed', '1', '--seeds', '1'];
+      await kitRuns('class', 'grade', 'class', ...seeds, '--traces', '1');
       const stored: Grade = JSON.parse(readText('results/submissions/wrong/result.json'));
       const scenarios = stored.labs.flatMap((lab) => lab.scenarios);
       const share = (id: string, all: readonly { id: string; points: number }[]): number =>
@@ -145,7 +147,7 @@ labs:
       expect(scenarios.at(-1)).toMatchObject({ id: '2A.P1', verdict: 'wrong', earned: 0 });
       expect(readText('results/submissions/wrong/student.txt')).not.toMatch(PRIVATE_WORDS);
 
-      await kitRuns('kit', 'gradescope', '--out', 'autograder.zip', '--seeds', '1');
+      await kitRuns('kit', 'gradescope', '--out', 'autograder.zip', ...seeds);
       const root = join(top, 'gradescope');
       await writeFiles(
         join(root, 'source'),
