@@ -9,7 +9,7 @@ import { dirname } from 'node:path';
 import { writeWhole } from '../base/whole-file.ts';
 import { beginDraft, type OutputDraft, removeAbandonedDrafts } from './draft.ts';
 import { OutputError } from './output-error.ts';
-import { isSamePlace, realPlace } from './places.ts';
+import { foldersAround, isSamePlace, realPlace } from './places.ts';
 import { reasonToKeep } from './precious.ts';
 
 export interface OutputFileOptions {
@@ -133,7 +133,11 @@ export class OutputFile {
 
   #checkAccess(place: string, { makesFolder = false }: OutputFileOptions): void {
     const folder = dirname(place);
-    if (!fs.existsSync(folder)) {
+    const nearest = foldersAround(place).find((one) => fs.existsSync(one));
+    // Windows reports a path through a file as missing, so `#follow` lets it pass.
+    if (nearest !== undefined && !fs.statSync(nearest).isDirectory())
+      this.#refuse(`there is no folder ${dirname(this.path)}`);
+    if (nearest !== folder) {
       if (makesFolder) return;
       this.#refuse(`there is no folder ${dirname(this.path)}`, 'Create it first.');
     }
