@@ -83,13 +83,10 @@ export function linesOf<Column extends BookColumn>(
   const labsOfGroups = labs.filter((lab) => places.some((place) => hasGroupUpload(place, lab)));
   const gradingOf = (lab: string | undefined): GradedClass | undefined =>
     gradings.find((one) => one.labs.some((id) => id === lab));
-  const noRow = (lab: string | undefined): Doubt => ({
-    cause: `An upload has no certain row in ${file}. It holds back the students who may be its owners.`,
-    remedy: `Remove the upload if it is from nobody in the class, or add its owner's ids to the class list. Then run ${regradeCommand(gradingOf(lab)?.path ?? '', '--whole-class')}`,
-  });
   const doubtAboutRow = (place: RowPlace, lab: string): Doubt | undefined => {
     if (!lacksUpload(place.account, lab)) return undefined;
-    if (homeless.some((one) => mayOwn(place, one, lab))) return noRow(lab);
+    const upload = homeless.find((one) => mayOwn(place, one, lab));
+    if (upload !== undefined) return doubtAboutOwner(upload, lab, file);
     // The account has the doubts about a student whom the grading knows.
     const grading = gradingOf(lab);
     if (labOf(place.account, lab)?.work || grading === undefined) return undefined;
@@ -119,14 +116,27 @@ export function linesOf<Column extends BookColumn>(
     unplaced.filter((one) => !homeless.includes(one)).map(({ id }) => printable(id)),
   );
   const waiting = homeless.map((account): BookLine => {
-    const cells = sheet.columns.map((column) => ({
-      column,
-      kind: 'doubt' as const,
-      doubt: noRow(column.labs.find((lab) => hasUpload(account, lab)) ?? column.labs[0]),
-    }));
+    const cells = sheet.columns.map((column): BookCell => {
+      const lab = column.labs.find((id) => hasUpload(account, id));
+      return lab === undefined
+        ? { column, kind: 'kept', entry: '' }
+        : { column, kind: 'doubt', doubt: doubtAboutOwner(account, lab, file) };
+    });
     return { name: `the upload ${account.id}`, account, row: undefined, cells };
   });
   return [...waiting, ...lines];
+}
+
+/** The doubt that an upload without a row causes, for itself and for those who may be its owners. */
+function doubtAboutOwner(upload: Account, lab: string, file: string): Doubt {
+  // A lab with only a correction has no work of its own.
+  const work = labOf(upload, lab)?.work ?? upload.works[0];
+  // The owners of an upload can be unknown until it is graded.
+  if (work !== undefined && !('results' in work.submission)) return incompleteGrading(work.grading);
+  return {
+    cause: `An upload has no certain row in ${file}. It holds back the students who may be its owners.`,
+    remedy: `Remove the upload if it is from nobody in the class, or add its owner's ids to the class list. Then run ${regradeCommand(work?.grading.path ?? '<results>', '--whole-class')}`,
+  };
 }
 
 /** A student's first row. A student can have further rows, such as one for each section. */

@@ -110,6 +110,16 @@ function areAlike(
   );
 }
 
+/** True if the import has a grade for each member. An export can cause doubts that the plain table does not have. */
+function areImported(
+  term: StoredTerm,
+  { members }: DrawnSubmission,
+  columns: readonly DrawnColumn[],
+  imported: readonly GradebookRow[],
+): boolean {
+  return members.every((one) => !gradesIn(term, columns, imported, one).includes('no grade'));
+}
+
 const gradedIn = (drawn: DrawnTerm, assignment: number): readonly DrawnSubmission[] =>
   submissionsOf(drawn, assignment).filter(({ upload }) => upload.status === 'graded');
 
@@ -141,7 +151,10 @@ const checkCanvasZip: FeedbackCheck = async (term, column, table) => {
       for (const submission of gradedIn(drawn, assignment)) {
         const text = zip.get(submission.canvasFile);
         if (!isReturned) expect(text).toBeUndefined();
-        else if (areAlike(term, submission, [...own, ...columns.flatMap(labsOf)], table))
+        else if (
+          areAlike(term, submission, [...own, ...columns.flatMap(labsOf)], table) &&
+          areImported(term, submission, columns, imported)
+        )
           expect(text, submission.canvasFile).toContain(`Note: This is ${submission.id}.`);
         for (const student of text === undefined ? [] : submission.members) {
           const grades = gradesIn(term, columns, imported, student);
@@ -163,7 +176,10 @@ const checkMoodleZip: FeedbackCheck = async (term, column, table) => {
   const columns = drawn.columns.filter((one) => one.labs.every((id) => labs.includes(id)));
   for (const submission of gradedIn(drawn, assignmentOf(drawn, pick(labs, 0)))) {
     const text = zip.get(moodleFileOf(submission));
-    if (areAlike(term, submission, [...labs, ...columns.flatMap(labsOf)], table))
+    if (
+      areAlike(term, submission, [...labs, ...columns.flatMap(labsOf)], table) &&
+      areImported(term, submission, columns, imported)
+    )
       expect(text, submission.id).toContain(`Note: This is ${submission.id}.`);
     for (const student of text === undefined ? [] : submission.members) {
       const grades = gradesIn(term, columns, imported, student);

@@ -1,5 +1,6 @@
 /** `class gradebook` with several labs: in one column, in one upload, or under one `--due`. */
 import { describe, expect, it } from 'vitest';
+import { NOTHING } from '../../class/intake/open-submission.ts';
 import { type MadeUpSubmission, Term } from './term.test-helper.ts';
 
 const eve = { name: 'Evans, Eve', canvas: '4105', student: 'S4105', login: 'eve' };
@@ -45,6 +46,36 @@ Points Possible,,,,,20
     );
     const { code, grades } = await sum(first, { entry, rows });
     expect([code, grades]).toEqual([0, { eve: 20 }]);
+  });
+});
+
+describe('an upload for extra credit that has no row in the export', () => {
+  function gradebook(upload: MadeUpSubmission, ...more: readonly string[]) {
+    const term = new Term();
+    const own = { id: 'eve', people: [eve] };
+    const course = `version: 3
+labs: [2A, 2B, 2C]
+gradebook:
+  - { column: Raft 2A, labs: [2A] }
+  - { column: Raft 2B, labs: [2B], extraCredit: [2C] }`;
+    return term.gradebook(
+      term.results('required', ['2A', '2B'], [own], 1),
+      term.results('extra', ['2C'], [{ ...own, unreadable: NOTHING }, upload], 1),
+      ...['--course', term.write('course.yaml', course)],
+      ...['--export', term.write('export.csv', EXPORT), ...more],
+    );
+  }
+
+  it.each([[[]], [['--lab', '2B']]])('names its own results, with the options %j', async (more) => {
+    const { code, text } = await gradebook({ id: 'final-version' }, ...more);
+    expect([code, text.match(/class regrade \S+/g)]).toEqual([3, ['class regrade extra']]);
+    expect(text).toContain('2 grades wait');
+  });
+
+  it('asks for the rest of the grading, if it waits for its grade', async () => {
+    const { code, text } = await gradebook({ id: 'final-version', isUngraded: true });
+    expect([code, text]).toEqual([3, expect.stringContaining('--resume --out extra')]);
+    expect(text).not.toContain('no certain row');
   });
 });
 
