@@ -64,7 +64,8 @@ withBrowser('the labs in a browser', () => {
       await button('1 error').waitFor();
       await page.keyboard.press('Control+Enter');
       await result.getByText(/s\.votedFor += s\d/).waitFor();
-      expect(await pointsOn(page)).toBe(4);
+      // IsQuorum has passed, but only the invariants have points.
+      expect(await pointsOn(page)).toBe(0);
       await button('Hint').click();
       await button('Next hint').click();
       await page.locator('.hint').getByRole('link', { name: 'VoteFree' }).click();
