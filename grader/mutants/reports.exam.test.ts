@@ -51,7 +51,7 @@ async function censusOf(
 describeSlow('the census of labs 2A to 2D', () => {
   it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {
     const reports = await censusOf({
-      '2A': [61, 67],
+      '2A': [62, 68],
       '2B': [102, 123],
       '2C': [43, 53],
       '2D': [78, 97],
