@@ -144,7 +144,9 @@ describeSlow('a class', () => {
         print: (line) => void printed.push(line),
       });
       expect(await gradeClass(again)).toMatchObject({ graded: 2, before: 4, faults: [] });
-      expect(printed[0]).toBe(`Reused the unchanged grades of ${whole}: 4 of 6.`);
+      expect(printed[0]).toBe(
+        `Reused the unchanged grades of ${whole}: 4 of 6. Another version of the kit gave them. To test everybody with this one, use class grade.`,
+      );
       expect(
         printed
           .slice(1)

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { NO_KILLS } from '../../mutants/killers.ts';
 import { mutants } from '../../mutants/mutants.ts';
-import { playSchedule } from '../../run/search/player.ts';
+import { judgeOf, playSchedule } from '../../run/search/player.ts';
 import { scheduleOf } from '../../run/search/recorded.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import type { Subject } from '../../run/subject.ts';
@@ -72,7 +72,8 @@ describe('the shown run', () => {
       if (shorter === null) expect.fail('no shorter run was found');
       expect(shorter.events.length).toBeLessThanOrEqual(recording.events.length);
       const schedule = scheduleOf(shorter);
-      const { ended } = playSchedule(schedule, failed);
+      // The shown run goes past the harmless rules that the original went past.
+      const { ended } = playSchedule(schedule, judgeOf(failed, result));
       expect(ended?.verdict).toBe(result.verdict);
       expect(ended?.blame.rule?.id).toBe(result.rule?.id);
       expect(playSchedule(schedule, { subject: reference, properties }).ended).toBeNull();
