@@ -184,7 +184,7 @@ describe('a list of corrections', () => {
     ['ada,2B,+10,design\nada,2B,80,oral exam', 'line 3 has 80'],
   ])('doubts %j, which may have lost its = in a spreadsheet', async (rows, detail) => {
     const { code, table, text } = await book(HEAD + rows);
-    expect([code, table[0]?.counts, table[1]?.counts]).toEqual([3, 'not graded', '100']);
+    expect([code, table[0]?.['counts'], table[1]?.['counts']]).toEqual([3, 'not graded', '100']);
     expect(text).toContain(`list.csv, ${detail}`);
   });
 
@@ -196,7 +196,7 @@ describe('a list of corrections', () => {
     ['ada,2A,80,a\nada,2A,=70,b', '70'],
   ])('has no doubt about %j', async (rows, counts) => {
     const { code, table } = await book(HEAD + rows);
-    expect([code, table[0]?.counts]).toEqual([0, counts]);
+    expect([code, table[0]?.['counts']]).toEqual([0, counts]);
   });
 
   it('refuses two rows that set the same points', async () => {
