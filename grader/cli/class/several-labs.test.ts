@@ -68,13 +68,13 @@ gradebook:
 
   it.each([[[]], [['--lab', '2B']]])('names its own results, with the options %j', async (more) => {
     const { code, text } = await gradebook({ id: 'final-version' }, ...more);
-    expect([code, text.match(/class regrade \S+/g)]).toEqual([3, ['class regrade extra']]);
+    expect([code, text.match(/(?<=class regrade '?)\w+/g)]).toEqual([3, ['extra']]);
     expect(text).toContain('2 grades wait');
   });
 
   it('asks for the rest of the grading, if it waits for its grade', async () => {
     const { code, text } = await gradebook({ id: 'final-version', isUngraded: true });
-    expect([code, text]).toEqual([3, expect.stringContaining('--resume --out extra')]);
+    expect([code, text]).toEqual([3, expect.stringMatching(/--resume --out '?extra/)]);
     expect(text).not.toContain('no certain row');
   });
 });
