@@ -16,10 +16,29 @@ export {
   safetyProperties,
   snapshotIndex,
 } from '../grader/index.ts';
-export * from './admin.ts';
 export * from './clusters.ts';
 export * from './puppet.ts';
 export { Puppet } from './puppet.ts';
+export * from './shared/extended/admin.ts';
+export {
+  askForTransfer,
+  breakLink,
+  isGrant,
+  keepsLeading,
+  leads,
+  loseRequestsOf,
+  mustStepDown,
+  mustTransfer,
+  THREE_HEARTBEATS,
+  THREE_TIMEOUTS,
+} from './shared/extended/steady.ts';
+export {
+  haveJoint,
+  isJoint,
+  mustEnterJoint,
+  mustServe,
+  withLearners,
+} from './shared/extended/voters.ts';
 export {
   ALL_HEARD,
   amongPuppets,
@@ -32,16 +51,3 @@ export {
   OFTEN,
   RealServer,
 } from './stage.ts';
-export {
-  askForTransfer,
-  breakLink,
-  isGrant,
-  keepsLeading,
-  leads,
-  loseRequestsOf,
-  mustStepDown,
-  mustTransfer,
-  THREE_HEARTBEATS,
-  THREE_TIMEOUTS,
-} from './steady.ts';
-export { haveJoint, isJoint, mustEnterJoint, mustServe, withLearners } from './voters.ts';

@@ -21,6 +21,7 @@ import {
 } from '../practice/round/results.ts';
 import { LabRound } from '../practice/round/round.ts';
 import type { Workers } from '../practice/round/runner.ts';
+import { unpainted } from '../run/report/terminal.ts';
 import { median } from './median.ts';
 
 const MUTANT = 'any-log-wins';
@@ -66,7 +67,7 @@ export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string
         if (!isWanted(results)) return;
         const state = { results, scroll: 0, hint: null, notice: null, usualFolder: usualRaft() };
         // The rows are not printed. They are laid out only because that work is part of the student's wait.
-        screenRows({ ...state, view: 'verdict' }, { columns: 80, rows: 24 }, (_, text) => text);
+        screenRows({ ...state, view: 'verdict' }, { columns: 80, rows: 24 }, unpainted);
         listen = () => {};
         resolve(performance.now());
       };

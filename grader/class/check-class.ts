@@ -3,6 +3,7 @@
  * gives no points, but shows the instructor early who would get none.
  */
 import { posix } from 'node:path';
+import { plainly } from '../base/text/visible.ts';
 import type { Programs } from '../grade/build.ts';
 import { PlayedCode } from '../grade/played-code.ts';
 import { Pool } from '../grade/pool.ts';
@@ -11,7 +12,6 @@ import { fileOf, isRaftLab, type Lab, otherFilesOf, RAFT_FILE } from '../run/lab
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
 import { formAmong } from '../run/languages.ts';
 import { isUnloaded } from '../run/report/failure-text.ts';
-import { plainly } from '../run/report/visible.ts';
 import { isKilled } from '../run/verdict.ts';
 import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { type ClassSource, findCohort, refuseUnmatched } from './intake/cohort.ts';

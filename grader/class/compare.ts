@@ -1,8 +1,8 @@
 /** Compares two gradings of a class, and explains every grade that differs. */
 
+import { visible } from '../base/text/visible.ts';
 import type { LabGrade, ScenarioGrade } from '../run/points.ts';
 import { lossesOf } from '../run/report/losses.ts';
-import { visible } from '../run/report/visible.ts';
 import type { StoredSubmission } from './directory.ts';
 import { labOf } from './formats/results.ts';
 import { unplayable } from './formats/test-result.ts';

@@ -1,7 +1,7 @@
 /** Lets one grading at a time write to a results folder. */
 import { FolderBusy, lockFolder } from '../base/folder-lock.ts';
 import { ClassError, refuseFolder } from './class-error.ts';
-import { printable } from './intake/unreadable.ts';
+import { shownName } from './intake/unreadable.ts';
 
 /**
  * Owns a folder while the work runs. Creates the folder if it is missing.
@@ -16,7 +16,7 @@ export async function owning<Result>(
   using lock = await lockFolder(folder).catch((error: Error) => {
     if (!(error instanceof FolderBusy)) return refuseFolder(folder)(error);
     throw new ClassError(
-      `${folder} is in use by another grading (${printable(error.owner)}); wait until it ends, or name another folder`,
+      `${folder} is in use by another grading (${shownName(error.owner)}); wait until it ends, or name another folder`,
     );
   });
   return await work(() => {

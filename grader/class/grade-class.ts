@@ -8,13 +8,13 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { visible } from '../base/text/visible.ts';
 import type { Kit } from '../grade/kit.ts';
 import { WorkQueue } from '../grade/process/work-queue.ts';
 import { checkOutsideInputs } from '../output/folder.ts';
 import { isSamePlace } from '../output/places.ts';
 import { InstallationError } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
-import { visible } from '../run/report/visible.ts';
 import { MachineError } from '../sandbox/launch/machine-fault.ts';
 import { ClassError } from './class-error.ts';
 import { ResultsDirectory } from './directory.ts';

@@ -8,7 +8,7 @@
  */
 import { dueProblem, offsetIn, splitZone, timesOf, unknownZone } from '../grade/course/zones.ts';
 import { ClassError } from './class-error.ts';
-import { printable } from './intake/unreadable.ts';
+import { shownName } from './intake/unreadable.ts';
 
 /** The order of day, month and year in a date that has only numbers. */
 export type DateOrder = 'dmy' | 'mdy' | 'ymd';
@@ -183,7 +183,7 @@ function refuse(
   problem: string,
   advice = 'write it like 2026-11-30T23:59:00+01:00 or "2026-11-30 23:59 Europe/Berlin"',
 ): never {
-  throw new ClassError(`the time "${printable(text)}" ${problem}; ${advice}`);
+  throw new ClassError(`the time "${shownName(text)}" ${problem}; ${advice}`);
 }
 
 function partsOf(text: string): {

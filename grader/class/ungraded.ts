@@ -13,7 +13,7 @@ import { ClassError } from './class-error.ts';
 import { namesIn, type ResultsDirectory } from './directory.ts';
 import type { Person } from './formats/person.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
-import { printable } from './intake/unreadable.ts';
+import { shownName } from './intake/unreadable.ts';
 
 export const UNGRADED = 'ungraded.txt';
 const DETAILS = 'ungraded.json';
@@ -116,6 +116,6 @@ export async function describeGaps(directory: ResultsDirectory): Promise<readonl
   if (await hasUnknownGaps(directory)) {
     return [`NOT FINISHED: ${directory.path} has no grades.csv, and may lack students. ${advice}`];
   }
-  const ids = (await readUngraded(directory)).map(({ id }) => printable(id));
+  const ids = (await readUngraded(directory)).map(({ id }) => shownName(id));
   return ids.length === 0 ? [] : [`NOT GRADED in ${directory.path}: ${ids.join(', ')}. ${advice}`];
 }

@@ -1,7 +1,7 @@
 /** `raft-lab replay`: gives the inputs of a recorded run to a Raft or a service, and compares what it does. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { visible } from '../base/text/visible.ts';
 import { serviceLabs } from '../run/lab.ts';
-import { visible } from '../run/report/visible.ts';
 import { RAFT_PLACE } from './common/options.ts';
 import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';

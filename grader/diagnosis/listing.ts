@@ -3,7 +3,7 @@
  * skipped. The flight recorder shows it beside the event. We get it by repeating the run with probes, in any language.
  */
 
-import { shortened } from '../base/shortened.ts';
+import { shortened } from '../base/text/shortened.ts';
 import { TRACE_MAX } from '../grade/jobs.ts';
 import { eventsNamedIn } from '../run/report/key-steps.ts';
 import {
@@ -12,7 +12,7 @@ import {
   LISTING_MAX,
   type ListedFunction,
 } from '../run/report/listing.ts';
-import { printable } from '../run/report/quoted-lines.ts';
+import { asOneRow } from '../run/report/quoted-lines.ts';
 import type { CodeSubject, LoadedCode } from '../sandbox/load/load.ts';
 import { isGivenFile } from './given-files.ts';
 import { type FileLine, placeText } from './program.ts';
@@ -117,7 +117,7 @@ class ListingBuilder {
     const whole = (this.#sources[file] ?? '').split(/\r\n?|\n/).slice(line - 1, lastLine);
     const { lines, columns } = LISTING_MAX;
     const kept = whole.length > lines ? [...whole.slice(0, lines - 1), '…'] : whole;
-    const code = kept.map((text) => printable(text, columns));
+    const code = kept.map((text) => asOneRow(text, columns));
     // Map each line that the report names to its rank there. If a line is named twice, its first rank counts.
     const named = this.#named.flatMap((one, rank) =>
       one.file === file && line <= one.line && one.line <= lastLine ? [[one.line, rank]] : [],

@@ -8,7 +8,7 @@
 import type { Node, Property } from 'acorn';
 import { findNodeAfter } from 'acorn-walk';
 import { LISTING_MAX } from '../run/report/listing.ts';
-import { printable } from '../run/report/quoted-lines.ts';
+import { asOneRow } from '../run/report/quoted-lines.ts';
 import { declaredVariables } from '../sandbox/compile/top-level.ts';
 import type { CodeSubject, LoadedCode } from '../sandbox/load/load.ts';
 import { type ProbedCode, type ProbeReading, probedCodeOf } from './probed-code.ts';
@@ -110,7 +110,7 @@ function valuesOf(
   const calls = countPasses(inFunction.filter(({ site }) => site.scope === scope));
   const values = namedValues(parsed, onLine, VALUE_WIDTH.listed).join('; ');
   const passes = describePasses(countPasses(onLine), isLoop || calls > 1);
-  return `${printable(values, LISTING_MAX.values)} ${passes}`.trim();
+  return `${asOneRow(values, LISTING_MAX.values)} ${passes}`.trim();
 }
 
 /** Counts the passes through some code, by how often its first site has run. */

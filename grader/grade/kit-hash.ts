@@ -30,6 +30,10 @@ const ENTRY_POINTS = [
 export const UNHASHED = [
   // They describe runs and grades.
   'grader/run/report/',
+  'grader/base/text/columns.ts',
+  'grader/base/text/similar-words.ts',
+  'grader/base/text/visible.ts',
+  'grader/base/text/words.ts',
   'grader/class/formats/',
   'grader/service/report/',
   'grader/viewer/',

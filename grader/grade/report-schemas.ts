@@ -1,8 +1,8 @@
 /** The schemas of the parts of a failure report. They check a worker's description, and a stored report. */
 
 import * as v from 'valibot';
-import { TEXT_MAX } from '../base/shortened.ts';
 import { sum } from '../base/sum.ts';
+import { TEXT_MAX } from '../base/text/shortened.ts';
 import { countLines, type RunBlock } from '../run/report/blocks.ts';
 import { LISTING_MAX } from '../run/report/listing.ts';
 import { QUOTED_MAX } from '../run/report/quoted-lines.ts';

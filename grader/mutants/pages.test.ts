@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { play } from '../run/play.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
-import { failureReport } from '../run/report/terminal.ts';
+import { failureReport, unpainted } from '../run/report/terminal.ts';
 import { expectQuote, INDENTED_BLOCK, withoutPlaces } from '../testing/quotes.test-helper.ts';
 import { describeFailure } from '../worker/local/in-process.ts';
 import { allRaftLabs as labs } from './labs.ts';
@@ -29,7 +29,7 @@ it('the student guide quotes a real report', { tags: 'renew' }, async () => {
   const [failure] = failuresOf([grade]);
   if (failure === undefined) expect.fail(`${id} passed`);
   const { details } = describeFailure(failure, lab, submission);
-  const report = failureReport({ ...details, replay: null }, (_style, text) => text);
+  const report = failureReport({ ...details, replay: null }, unpainted);
   expectQuote(
     {
       page: 'docs/students/student-guide.md',

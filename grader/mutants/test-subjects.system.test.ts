@@ -7,6 +7,7 @@ import { compileScenarios } from '../practice/own-scenarios/compile.ts';
 import { runStudentTests, type TestRun } from '../practice/own-scenarios/run-tests.ts';
 import { scoreLines, scoreOf, testRunLines } from '../practice/own-scenarios/score.ts';
 import { readSubjects, subjectsText } from '../practice/own-scenarios/test-subjects.ts';
+import { unpainted } from '../run/report/terminal.ts';
 import { load } from '../sandbox/load/load.ts';
 import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { expectQuote, INDENTED_BLOCK } from '../testing/quotes.test-helper.ts';
@@ -63,7 +64,7 @@ function expectQuoted(whole: TestRun): void {
   }));
   const run = { ...whole, rafts, scenarios: whole.scenarios.slice(0, 1) };
   expect(scoreOf(run).exposed).toBe(4);
-  const lines = [testRunLines, scoreLines].flatMap((format) => format(run, (_, text) => text));
+  const lines = [testRunLines, scoreLines].flatMap((format) => format(run, unpainted));
   const from = (id: string) => lines.slice(lines.findIndex((line) => line.includes(id)));
   const [survivor = '', story = ''] = from('same-candidate-is-refused');
   const shown = [

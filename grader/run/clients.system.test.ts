@@ -3,9 +3,9 @@
  * Only the clients' answers are checked.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { Clients, type KvCall } from '../../labs/clients.ts';
 import { isRequest, kv } from '../../labs/kv.ts';
-import { linearizable } from '../../labs/linearizable.ts';
+import { Clients, type KvCall } from '../../labs/shared/store/clients.ts';
+import { linearizable } from '../../labs/shared/store/linearizable.ts';
 import type { Json, Raft } from '../../skeleton/contract/index.ts';
 import { loadSubmission } from '../worker/local/load-submission.ts';
 import { play } from './play.ts';

@@ -4,7 +4,7 @@
  * The servers get all inputs of a recorded run a second time, and each step is compared with the recording.
  */
 
-import { shortened } from '../base/shortened.ts';
+import { shortened } from '../base/text/shortened.ts';
 import { handlerOf } from '../sim/fault.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { type Divergence, firstDivergence, type ReplayListener } from './replay.ts';

@@ -2,7 +2,7 @@
  * Thrown for a submission that cannot run at all: no `raft.ts`, a syntax error, a forbidden import, a missing
  * handler.
  */
-import { shortened } from '../base/shortened.ts';
+import { shortened } from '../base/text/shortened.ts';
 import { type LoadProblem, type RunResult, resultWithoutRun } from './verdict.ts';
 
 /** The message tells the student what is wrong and what to do. It starts with `where` if that is known. */

@@ -2,9 +2,9 @@
 
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
+import { TERMINAL_ESCAPE } from '../base/text/visible.ts';
 import type { Property } from '../checkers/property.ts';
 import type { ConsoleLines } from '../run/report/console-lines.ts';
-import { TERMINAL_ESCAPE } from '../run/report/visible.ts';
 import type { RunInfo } from '../trace/event.ts';
 
 /** Calls `run` and discards everything that it writes with `console`. */

@@ -4,9 +4,9 @@
  */
 import type { World } from '../../grader/index.ts';
 import { cluster, take, without } from '../clusters.ts';
-import { agreement, type Reign, settled } from '../reign.ts';
-import { leaderHint, leaderStays } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { agreement, type Reign, settled } from '../shared/raft/reign.ts';
+import { leaderHint, leaderStays } from '../shared/raft/rules.ts';
 import { majorityElects, splitVotesAreRare } from './rules.ts';
 import { mustKeepLeader } from './stage.ts';
 

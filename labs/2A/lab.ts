@@ -2,7 +2,7 @@
 import { type Feature, type Lab, type Scenario, safetyProperties } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
 import { search } from '../search.ts';
-import { specified } from '../specified.ts';
+import { specified } from '../shared/raft/specified.ts';
 import { elections } from './elections.ts';
 import { networks } from './networks.ts';
 import { puppetCounting } from './puppet-counting.ts';

@@ -4,8 +4,8 @@
  */
 import type { World } from '../../grader/index.ts';
 import { aLeader, cluster, replaceLeader, without } from '../clusters.ts';
-import { agreement, settled } from '../reign.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { agreement, settled } from '../shared/raft/reign.ts';
 import { messageBudget } from './rules.ts';
 import { mustKeepLeader } from './stage.ts';
 

@@ -4,8 +4,8 @@ import type { Proposal, World } from '../../grader/index.ts';
 import { showValue } from '../../grader/index.ts';
 import type { Json } from '../../skeleton/contract/index.ts';
 import { aLeader, allAgree, cluster, oneAmongPuppets } from '../clusters.ts';
-import { heartbeatsAreRegular } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { heartbeatsAreRegular } from '../shared/raft/rules.ts';
 import { amongPuppets, expectWhileSending, OFTEN } from '../stage.ts';
 import { commandsAreData, loadDeposesNobody } from './rules.ts';
 

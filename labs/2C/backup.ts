@@ -11,9 +11,14 @@ import {
   hasApplied,
   without,
 } from '../clusters.ts';
-import { CONFLICTS, countRejections, proposeMany, REJECTIONS_MAX } from '../fast-backup.ts';
-import { fastBackup } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import {
+  CONFLICTS,
+  countRejections,
+  proposeMany,
+  REJECTIONS_MAX,
+} from '../shared/raft/fast-backup.ts';
+import { fastBackup } from '../shared/raft/rules.ts';
 import { crashAll, powerCycle, restart, restartAll } from './stage.ts';
 
 /** The leader restarts, and one of these servers becomes leader of a newer term. */

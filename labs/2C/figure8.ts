@@ -7,8 +7,8 @@
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, aLeader, allAgree, cluster, downServers, take, without } from '../clusters.ts';
-import { waitForDisk } from '../disk.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { waitForDisk } from '../shared/raft/disk.ts';
 import { ALL_HEARD, comes, endOf, isAppend } from '../stage.ts';
 import { ownTermCommits } from './rules.ts';
 import { allHaveApplied, restart, restartAll, upServers } from './stage.ts';

@@ -9,8 +9,8 @@ import {
   oneAmongPuppets,
   QUIET,
 } from '../clusters.ts';
-import { journal } from '../journal.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { journal } from '../shared/store/journal.ts';
 import { ALL_HEARD, amongPuppets, comes, isAppend, type RealServer } from '../stage.ts';
 import { startsAsFollower } from './rules.ts';
 import { crashAll, followsWithEqualLogs, powerCycle, restartAll } from './stage.ts';

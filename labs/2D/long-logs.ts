@@ -2,10 +2,15 @@
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { aLeader, aLeaderAmong, cluster, replaceLeader, without } from '../clusters.ts';
-import { CONFLICTS, countRejections, proposeMany, REJECTIONS_MAX } from '../fast-backup.ts';
-import { journal } from '../journal.ts';
-import { fastBackup } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import {
+  CONFLICTS,
+  countRejections,
+  proposeMany,
+  REJECTIONS_MAX,
+} from '../shared/raft/fast-backup.ts';
+import { fastBackup } from '../shared/raft/rules.ts';
+import { journal } from '../shared/store/journal.ts';
 import { amongPuppets, applies } from '../stage.ts';
 import { suffixStays } from './rules.ts';
 import { allServicesAgree, mustHaveJournalOf, oneWithService } from './stage.ts';

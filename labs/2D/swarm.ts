@@ -2,11 +2,11 @@
  * A cluster with a key-value store under all kinds of failures. In the end, the replies to clients are checked.
  */
 import type { Random, Setup, World } from '../../grader/index.ts';
-import { Clients } from '../clients.ts';
 import { anyCluster, downServers, without } from '../clusters.ts';
 import { kv } from '../kv.ts';
-import { linearizable } from '../linearizable.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { Clients } from '../shared/store/clients.ts';
+import { linearizable } from '../shared/store/linearizable.ts';
 import { allServicesAgree } from './stage.ts';
 
 /** An upper bound on message delays in this file, in milliseconds. */

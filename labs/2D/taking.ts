@@ -3,9 +3,9 @@
  */
 import { snapshotIndex } from '../../grader/index.ts';
 import { aLeader, QUIET, without } from '../clusters.ts';
-import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
-import { heartbeatsAreRegular } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { heartbeatsAreRegular } from '../shared/raft/rules.ts';
+import { EVERY_SINGLE, EVERY_TENTH } from '../shared/store/journal.ts';
 import { ALL_HEARD, amongPuppets, applies, type RealServer } from '../stage.ts';
 import { snapshotNamesServers } from './rules.ts';
 import {

@@ -1,10 +1,10 @@
 /** A leader that crashes or is partitioned while it removes itself, or just after (dissertation §4.2.2). */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { leaderAmong, mustAccept, mustApply, mustChange, show } from '../changes.ts';
 import { hasApplied, QUIET, take, without } from '../clusters.ts';
-import { waitForDisk } from '../disk.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { leaderAmong, mustAccept, mustApply, mustChange, show } from '../shared/raft/changes.ts';
+import { waitForDisk } from '../shared/raft/disk.ts';
 import { comes } from '../stage.ts';
 import { clusterOf, waitForLeader, withService } from './stage.ts';
 

@@ -1,8 +1,8 @@
 /** The servers in the snapshots that a new server takes, and in those that a leader sends. */
 import { snapshotIndex } from '../../grader/index.ts';
 import type { ServerId, Snapshot } from '../../skeleton/contract/index.ts';
-import { show } from '../changes.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { show } from '../shared/raft/changes.ts';
 import { amongPuppets, expectWhileSending, type RealServer } from '../stage.ts';
 import { snapshotHasItsServers } from './rules.ts';
 import { config, oneInClusterOf, withService } from './stage.ts';

@@ -1,12 +1,12 @@
 /** All kinds of failures together, in a cluster whose membership keeps changing. */
 import type { Random, Setup, World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { latestConfig, leaderAmong } from '../changes.ts';
-import { Clients } from '../clients.ts';
 import { cluster } from '../clusters.ts';
 import { kv } from '../kv.ts';
-import { linearizable } from '../linearizable.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { latestConfig, leaderAmong } from '../shared/raft/changes.ts';
+import { Clients } from '../shared/store/clients.ts';
+import { linearizable } from '../shared/store/linearizable.ts';
 import { waitForLeader } from './stage.ts';
 
 /** The first configuration: one to five of the servers. The others wait to be added. */

@@ -4,10 +4,17 @@
  */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { haveApplied, leaderAmong, mustAccept, mustApply, mustChange, show } from '../changes.ts';
 import { inTurns, QUIET, take, without } from '../clusters.ts';
-import { EVERY_SINGLE } from '../journal.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import {
+  haveApplied,
+  leaderAmong,
+  mustAccept,
+  mustApply,
+  mustChange,
+  show,
+} from '../shared/raft/changes.ts';
+import { EVERY_SINGLE } from '../shared/store/journal.ts';
 import { isAppend } from '../stage.ts';
 import { newestCounts, removedDisruptNothing } from './rules.ts';
 import { clusterOf, waitForLeader, withService } from './stage.ts';

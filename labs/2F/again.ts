@@ -1,10 +1,9 @@
 /** A server leads again. Nothing that is left from its earlier terms may change what it does. */
 import { hasName, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { administered, real, settled } from '../admin.ts';
-import { mustAccept, mustApply } from '../changes.ts';
 import { aLeader, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
+import { administered, real, settled } from '../shared/extended/admin.ts';
 import {
   askForTransfer,
   defaults,
@@ -15,7 +14,8 @@ import {
   mustTransfer,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
-} from '../steady.ts';
+} from '../shared/extended/steady.ts';
+import { mustAccept, mustApply } from '../shared/raft/changes.ts';
 import { heldTimeoutNow, mustAbort, mustHandOver, SLOW_ACK_MS } from './transfer.ts';
 
 /** The ways in which the term of the leader `a` ends. `b` is the target of its transfer. */

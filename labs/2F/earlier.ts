@@ -1,6 +1,6 @@
 /** The scenarios of labs 2A to 2E that lab 2F plays again. */
 import type { Scenario } from '../../grader/index.ts';
-import { earlier } from '../earlier.ts';
+import { earlier } from '../shared/extended/earlier.ts';
 
 export const earlierLabs: readonly Scenario[] = [
   ...earlier(

@@ -1,8 +1,8 @@
 /** A server asks before it starts an election. These scenarios need no lease. */
-import { administered, real, settled } from '../admin.ts';
-import { mustApply } from '../changes.ts';
+
 import { accepts, aLeaderAmong, inTurns, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
+import { administered, real, settled } from '../shared/extended/admin.ts';
 import {
   defaults,
   isGrant,
@@ -11,8 +11,9 @@ import {
   loseRequestsOf,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
-} from '../steady.ts';
-import { grantsOfOwnTerm } from '../steady-rules.ts';
+} from '../shared/extended/steady.ts';
+import { grantsOfOwnTerm } from '../shared/extended/steady-rules.ts';
+import { mustApply } from '../shared/raft/changes.ts';
 
 export const preVote = scenarios(defaults, {
   '2F.1': {

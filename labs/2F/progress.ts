@@ -1,11 +1,15 @@
 /** A connected majority makes progress, whichever other links work and whatever its members have missed. */
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { administered, real, settled } from '../admin.ts';
-import { leaderAmong, mustAccept, mustApply, mustChange } from '../changes.ts';
 import { inTurns } from '../clusters.ts';
-import { MISSED_CHANGE_SEEDS, MISSED_CHANGE_STORY, mustDoWithAbsent } from '../missed-change.ts';
 import { scenarios } from '../scenarios.ts';
-import { defaults, mustStepDown } from '../steady.ts';
+import { administered, real, settled } from '../shared/extended/admin.ts';
+import {
+  MISSED_CHANGE_SEEDS,
+  MISSED_CHANGE_STORY,
+  mustDoWithAbsent,
+} from '../shared/extended/missed-change.ts';
+import { defaults, mustStepDown } from '../shared/extended/steady.ts';
+import { leaderAmong, mustAccept, mustApply, mustChange } from '../shared/raft/changes.ts';
 
 export const progress = scenarios(
   { ...defaults, points: 2 },

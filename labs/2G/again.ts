@@ -1,9 +1,9 @@
 /** A server leads again. Nothing that is left from its earlier terms may change its moves. */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { ask, mustReach, newest } from '../admin.ts';
 import { aLeader, type Tuple } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
+import { ask, mustReach, newest } from '../shared/extended/admin.ts';
 import {
   leads,
   loseRequestsOf,
@@ -11,8 +11,15 @@ import {
   mustTransfer,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
-} from '../steady.ts';
-import { countsOn, defaults, isJoint, mustEnterJoint, mustServe, withLearners } from '../voters.ts';
+} from '../shared/extended/steady.ts';
+import {
+  countsOn,
+  defaults,
+  isJoint,
+  mustEnterJoint,
+  mustServe,
+  withLearners,
+} from '../shared/extended/voters.ts';
 import { keepsWaiting, loseEntry, mustPromoteUnderLoad, withLongLogs } from './catching-up.ts';
 import { requestEndsWithTerm } from './rules.ts';
 

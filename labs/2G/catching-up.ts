@@ -2,11 +2,11 @@
 import type { Setup, World } from '../../grader/index.ts';
 import type { Bodies } from '../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { administered, ask } from '../admin.ts';
 import type { Tuple } from '../clusters.ts';
-import { journal } from '../journal.ts';
-import { THREE_HEARTBEATS } from '../steady.ts';
-import { countsOn, repeatUntil } from '../voters.ts';
+import { administered, ask } from '../shared/extended/admin.ts';
+import { THREE_HEARTBEATS } from '../shared/extended/steady.ts';
+import { countsOn, repeatUntil } from '../shared/extended/voters.ts';
+import { journal } from '../shared/store/journal.ts';
 import { learnerCatchesUp } from './rules.ts';
 
 /** A cluster without snapshots, so that a learner can get a part of the log. */

@@ -2,10 +2,9 @@
 
 import { hasName, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { ask, mustReach, newest, settled } from '../admin.ts';
-import { mustChange } from '../changes.ts';
 import type { Tuple } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
+import { ask, mustReach, newest, settled } from '../shared/extended/admin.ts';
 import {
   askForTransfer,
   keepsLeading,
@@ -13,8 +12,8 @@ import {
   loseRequestsOf,
   mustStepDown,
   THREE_HEARTBEATS,
-} from '../steady.ts';
-import { transferStopsAppends } from '../steady-rules.ts';
+} from '../shared/extended/steady.ts';
+import { transferStopsAppends } from '../shared/extended/steady-rules.ts';
 import {
   defaults,
   loseAcks,
@@ -22,7 +21,8 @@ import {
   onlyVotesOf,
   TWO_TIMEOUTS,
   withLearners,
-} from '../voters.ts';
+} from '../shared/extended/voters.ts';
+import { mustChange } from '../shared/raft/changes.ts';
 import { withLongLogs } from './catching-up.ts';
 import { learnersStayLearners } from './rules.ts';
 

@@ -1,8 +1,9 @@
 /** Random requests of the administrator, among random faults. */
-import { ask, mustReach, real } from '../admin.ts';
-import { leaderAmong } from '../changes.ts';
+
 import { scenarios } from '../scenarios.ts';
-import { defaults, mustServe } from '../voters.ts';
+import { ask, mustReach, real } from '../shared/extended/admin.ts';
+import { defaults, mustServe } from '../shared/extended/voters.ts';
+import { leaderAmong } from '../shared/raft/changes.ts';
 
 export const swarm = scenarios(defaults, {
   '2G.24': {

@@ -1,9 +1,9 @@
 /** Each kind of input arrives during each kind of write. One run plays most of a table, so a server does everything many times. */
 import type { Setup } from '../../grader/index.ts';
-import { mustAccept } from '../changes.ts';
 import { aLeader, cluster, inTurns, oneAmongPuppets, take, without } from '../clusters.ts';
 import type { Puppet, Unaddressed } from '../puppet.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { mustAccept } from '../shared/raft/changes.ts';
 import { amongPuppets, type RealServer } from '../stage.ts';
 import { Peers } from './peers.ts';
 import { SETTLE_MS, stall } from './stage.ts';

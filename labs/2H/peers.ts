@@ -6,9 +6,9 @@
  */
 import type { World } from '../../grader/index.ts';
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
-import { latestConfig } from '../changes.ts';
 import { type Tuple, take, without } from '../clusters.ts';
 import type { Puppet, Unaddressed } from '../puppet.ts';
+import { latestConfig } from '../shared/raft/changes.ts';
 import { expectWhileSending, RealServer } from '../stage.ts';
 import { SETTLE_MS } from './stage.ts';
 

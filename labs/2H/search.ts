@@ -1,8 +1,8 @@
 /** The search of lab 2H, and a random run with timers. */
 import { type Feature, type Scenario, searchOf, type World } from '../../grader/index.ts';
 import { anyCluster, downServers } from '../clusters.ts';
-import { EVERY_TENTH } from '../journal.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { EVERY_TENTH } from '../shared/store/journal.ts';
 import { stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 
 const defaults: ScenarioDefaults = {

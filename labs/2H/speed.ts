@@ -2,8 +2,8 @@
 import { lastIndex, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, cluster } from '../clusters.ts';
-import { EVERY_SINGLE } from '../journal.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { EVERY_SINGLE } from '../shared/store/journal.ts';
 import { ALL_HEARD } from '../stage.ts';
 import { atRest, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 

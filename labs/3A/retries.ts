@@ -1,8 +1,12 @@
 /** Lab 3A: a client that retries executes each operation at least once. */
 import { MESSAGE_BUDGET } from '../../grader/service/index.ts';
-import { mustPause } from '../service-budgets.ts';
-import { type ServiceDefaults, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
-import { append, get, put } from '../service-stage.ts';
+import { mustPause } from '../shared/service/budgets.ts';
+import {
+  type ServiceDefaults,
+  serviceCluster,
+  serviceScenarios,
+} from '../shared/service/scenarios.ts';
+import { append, get, put } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'liveness',

@@ -1,7 +1,11 @@
 /** Lab 3A: sessions execute each operation at most once. */
 import { Operations } from '../../grader/service/index.ts';
-import { type ServiceDefaults, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
-import { append, cas, get, MOMENT_MS, put, remove } from '../service-stage.ts';
+import {
+  type ServiceDefaults,
+  serviceCluster,
+  serviceScenarios,
+} from '../shared/service/scenarios.ts';
+import { append, cas, get, MOMENT_MS, put, remove } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'safety',

@@ -1,7 +1,11 @@
 /** Lab 3A: the five operations, on a network that loses nothing. */
 import { AWKWARD_KEYS, AWKWARD_VALUES, Operations } from '../../grader/service/index.ts';
-import { type ServiceDefaults, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
-import { append, cas, get, put, remove } from '../service-stage.ts';
+import {
+  type ServiceDefaults,
+  serviceCluster,
+  serviceScenarios,
+} from '../shared/service/scenarios.ts';
+import { append, cas, get, put, remove } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'safety',

@@ -1,8 +1,12 @@
 /** Lab 3B: requests and replies across a change of leader (dissertation §6.3). */
 import { take } from '../clusters.ts';
-import { mustLeadAgain } from '../service-again.ts';
-import { type ServiceDefaults, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
-import { append, cas, get, MOMENT_MS, put, type ServiceStage } from '../service-stage.ts';
+import { mustLeadAgain } from '../shared/service/again.ts';
+import {
+  type ServiceDefaults,
+  serviceCluster,
+  serviceScenarios,
+} from '../shared/service/scenarios.ts';
+import { append, cas, get, MOMENT_MS, put, type ServiceStage } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'safety',

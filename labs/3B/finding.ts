@@ -1,9 +1,13 @@
 /** Lab 3B: a client finds the leader, and finds the next one (dissertation §6.2). */
 import { MESSAGE_BUDGET } from '../../grader/service/index.ts';
 import { take } from '../clusters.ts';
-import { mustPause } from '../service-budgets.ts';
-import { type ServiceDefaults, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
-import { append, get, put } from '../service-stage.ts';
+import { mustPause } from '../shared/service/budgets.ts';
+import {
+  type ServiceDefaults,
+  serviceCluster,
+  serviceScenarios,
+} from '../shared/service/scenarios.ts';
+import { append, get, put } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'liveness',

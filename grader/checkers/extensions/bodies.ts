@@ -5,7 +5,7 @@
 
 import type { Bodies, Named } from '../../../skeleton/contract/extensions.ts';
 import type { Custom, Message } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { HARMLESS } from '../harmless.ts';
 import type { Property } from '../property.ts';

@@ -2,6 +2,8 @@
  * Makes all feedback on a submission from its stored reports and its present grade: after a grading, after a rescoring,
  * and for the gradebook. It runs no code of the submission.
  */
+
+import { plainly } from '../../base/text/visible.ts';
 import { asDescribed, reportedParts } from '../../grade/jobs.ts';
 import type { Grade, LabGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
@@ -10,11 +12,10 @@ import { replayHint, shellWord } from '../../run/report/replay-hint.ts';
 import {
   failureReport,
   labHeading,
-  type Painter,
   scenarioLine,
   totals,
+  unpainted,
 } from '../../run/report/terminal.ts';
-import { plainly } from '../../run/report/visible.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from '../formats/audience.ts';
 import { redactFor } from '../formats/redact.ts';
@@ -25,8 +26,6 @@ import type { StoredReports } from './stored-reports.ts';
 
 /** The number of failures that a text describes. Students fix one at a time. */
 export const FAILURES_SHOWN = 3;
-
-const plain: Painter = (_, text) => text;
 
 export interface FeedbackFacts {
   readonly grade: Grade;
@@ -48,8 +47,8 @@ function renderText(audience: Audience, facts: FeedbackFacts): string {
   const grade = redactFor(audience, facts.grade);
   const canRun = unplayable(grade) === null;
   const tables = grade.labs.flatMap(({ id, title, scenarios }) => [
-    ...labHeading(`Lab ${id} ${title}`, grade.submission, plain),
-    ...scenarios.map((scenario) => scenarioLine(scenario, plain)),
+    ...labHeading(`Lab ${id} ${title}`, grade.submission, unpainted),
+    ...scenarios.map((scenario) => scenarioLine(scenario, unpainted)),
     '',
   ]);
   const lines = [
@@ -58,7 +57,7 @@ function renderText(audience: Audience, facts: FeedbackFacts): string {
     ...renderReports(audience, { ...facts, grade }).flatMap((text) => [text, '']),
     ...(audience === 'staff' && canRun ? seedLines(grade.labs) : []),
     ...noteLines(facts.reports),
-    ...totals(grade, plain),
+    ...totals(grade, unpainted),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -83,7 +82,7 @@ export function renderReports(audience: Audience, facts: FeedbackFacts): readonl
   return [
     ...finished.map(({ text, scenario }) => updateFinishedReport(text, scenario, facts.grade)),
     ...unexplained.map(({ others, ...failure }) =>
-      failureReport({ ...detailsFor(audience, facts, failure), others }, plain).join('\n'),
+      failureReport({ ...detailsFor(audience, facts, failure), others }, unpainted).join('\n'),
     ),
   ];
 }

@@ -1,6 +1,6 @@
 /** Escapes texts for the formats. A submission may have put anything into them. */
-import { shortened } from '../../base/shortened.ts';
-import { TERMINAL_ESCAPE, visible } from '../../run/report/visible.ts';
+import { shortened } from '../../base/text/shortened.ts';
+import { TERMINAL_ESCAPE, visible } from '../../base/text/visible.ts';
 
 /** Removes terminal escapes. Other control characters become U+FFFD, except newlines and tabs. */
 export function withoutEscapes(text: string): string {

@@ -12,7 +12,7 @@ import { strToU8, zipSync } from 'fflate';
 import { ClassError } from '../class-error.ts';
 import { isGo, isText } from '../intake/code-files.ts';
 import { GROUP_MAX, isOfUnknownGroup } from '../intake/partners.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { grouped } from '../lists/match-rows.ts';
 import { type Account, isSkipped, type LabAccount } from './account.ts';
 import type { Facts } from './facts.ts';
@@ -64,7 +64,7 @@ export async function canvasFeedbackZip(
     ids.includes(lab.id) && !isSkipped(lab) && !isOnCanvas(uploadOf(lab.work));
   facts.list(
     'Not in the zip, without a graded upload on Canvas',
-    all.filter(({ labs }) => labs.some(needsUpload)).map(({ id }) => printable(id)),
+    all.filter(({ labs }) => labs.some(needsUpload)).map(({ id }) => shownName(id)),
   );
 
   const files: Record<string, Uint8Array> = {};
@@ -72,7 +72,7 @@ export async function canvasFeedbackZip(
     const { account, upload, feedback } = handIn;
     if (feedback === null) continue;
     const { text } = feedback;
-    const name = [printable(account.id)];
+    const name = [shownName(account.id)];
     if (!mayShare(handIn, authorsOf(upload), membersOf(groupKey(handIn)))) {
       facts.list(DIFFERENT_FEEDBACK, name);
       continue;

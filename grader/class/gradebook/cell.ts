@@ -4,7 +4,7 @@
  * for copying. It stays, and is a doubt if the kit's grade has changed too.
  */
 import { ClassError } from '../class-error.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { type DecimalMark, numbersIn } from '../lists/numbers.ts';
 import { inQuotes, type TableRow } from '../lists/table.ts';
 import { type Account, isAbsent, type LabAccount, totalOf } from './account.ts';
@@ -145,7 +145,7 @@ export function decideCell(
   if (outcome.kind === 'kept') return { column, ...outcome };
   if (grade > maximum && excess === 'undecided') {
     throw new ClassError(
-      `${printable(account?.id ?? '')} has ${grade} of ${maximum} points in ${inQuotes(column.title)}, and the platform may refuse a grade above the maximum; add "aboveMaximum: cap" to the course file, or "aboveMaximum: allow" if your platform is set to take such grades`,
+      `${shownName(account?.id ?? '')} has ${grade} of ${maximum} points in ${inQuotes(column.title)}, and the platform may refuse a grade above the maximum; add "aboveMaximum: cap" to the course file, or "aboveMaximum: allow" if your platform is set to take such grades`,
     );
   }
   if (grade > maximum && excess === 'impossible')

@@ -11,7 +11,7 @@
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import type { Correction } from '../lists/correction-list.ts';
 import type { NamedPerson } from '../lists/match-rows.ts';
 import type { StoredList } from '../term-file/format.ts';
@@ -263,7 +263,7 @@ function workFor(lab: string, { id, works }: Student): StudentWork | null {
   const [first, second] = all.filter(({ submission }) => 'results' in submission);
   if (first !== undefined && second !== undefined) {
     throw new ClassError(
-      `${printable(id)} has two grades for lab ${lab}, in ${first.grading.path} and ${second.grading.path}; name only one of the results`,
+      `${shownName(id)} has two grades for lab ${lab}, in ${first.grading.path} and ${second.grading.path}; name only one of the results`,
     );
   }
   // One grading can say that nothing was handed in, while another has an upload that waits for its grade.

@@ -4,6 +4,9 @@
  * The grading has already stored a feedback text, but with the points before late days, corrections and extra credit.
  * So this file renders the stored reports again. All points come from the student's account.
  */
+
+import { plainly } from '../../base/text/visible.ts';
+import { counted } from '../../base/text/words.ts';
 import type { LabGrade } from '../../run/points.ts';
 import { lossLines } from '../../run/report/losses.ts';
 import {
@@ -11,10 +14,9 @@ import {
   measurementsOf,
   type Painter,
   scenarioLine,
+  unpainted,
   wrapText,
 } from '../../run/report/terminal.ts';
-import { plainly } from '../../run/report/visible.ts';
-import { counted } from '../../run/report/words.ts';
 import { ClassError } from '../class-error.ts';
 import type { ResultsDirectory } from '../directory.ts';
 import { noteLines, renderReports, seedLines } from '../feedback/render.ts';
@@ -127,17 +129,15 @@ async function describeTests(
   return [...tables, ...errors, ...reports, seeds, noteLines(stored).join('\n')];
 }
 
-const plain: Painter = (_, text) => text;
-
 /** Extra credit is optional, so its table marks only the scenarios that pass. */
 const withoutFailMarks: Painter = (style, text) =>
   style === 'red' ? ' '.repeat(text.length) : text;
 
 function scenarioTable(grade: LabGrade, submission: string, isExtraCredit: boolean): string {
   const title = `Lab ${grade.id} ${grade.title}${isExtraCredit ? ' (extra credit)' : ''}`;
-  const paint = isExtraCredit ? withoutFailMarks : plain;
+  const paint = isExtraCredit ? withoutFailMarks : unpainted;
   const rows = grade.scenarios.map((scenario) => scenarioLine(scenario, paint));
-  return [...labHeading(title, submission, plain), ...rows].join('\n');
+  return [...labHeading(title, submission, unpainted), ...rows].join('\n');
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Puts a student's final grade into words, such as `Your grade: 16 of 20 points`. Every kind of feedback ends with it.
  */
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 import { type Account, type LabAccount, totalOf } from './account.ts';
 import { type BookCell, isExempt, isOpen, labsIn } from './cell.ts';
 import { isDoubt } from './doubt.ts';

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import papa from 'papaparse';
+import { counted } from '../../base/text/words.ts';
 import { type AppliedCourse, isWholeLab } from '../../grade/course/applied-course.ts';
-import { counted } from '../../run/report/words.ts';
 import { ClassError } from '../class-error.ts';
 import type { ResultsDirectory, StoredSubmission } from '../directory.ts';
 import { foreignNumbers, moodleGroupOf } from '../intake/moodle-groups.ts';

@@ -5,7 +5,7 @@
 import { repeatedIn } from '../intake/list-match.ts';
 import { isOfUnknownGroup } from '../intake/partners.ts';
 import { isSamePerson } from '../intake/people.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import type { ClassList, ListedRow } from '../lists/class-list.ts';
 import { grouped, hasOtherNumber, matchRows } from '../lists/match-rows.ts';
 import { type Account, isAbsent, type LabAccount } from './account.ts';
@@ -129,7 +129,7 @@ export function linesOf<Column extends BookColumn>(
   });
   facts.list(
     `Graded, but not in ${file}`,
-    unplaced.filter((one) => !homeless.includes(one)).map(({ id }) => printable(id)),
+    unplaced.filter((one) => !homeless.includes(one)).map(({ id }) => shownName(id)),
   );
   const waiting = homeless.map((account): BookLine => {
     const cells = sheet.columns.map((column): BookCell => {

@@ -4,7 +4,7 @@
  */
 
 import { ClassError } from '../class-error.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { numbersIn } from '../lists/numbers.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { StoredList } from '../term-file/format.ts';
@@ -33,7 +33,7 @@ export function refuseOtherMaximum({ title, points }: BookColumn, sheet: StoredL
   const { maximum, file } = sheet;
   if (points === null || maximum === undefined || maximum.includes(points)) return;
   throw new ClassError(
-    `${printable(file)} has the maximum grade ${maximum.join(' or ')}, but you give ${inQuotes(title)} ${points} points; change your number, or change the assignment in Moodle, and add its new worksheet: --worksheet <csv>`,
+    `${shownName(file)} has the maximum grade ${maximum.join(' or ')}, but you give ${inQuotes(title)} ${points} points; change your number, or change the assignment in Moodle, and add its new worksheet: --worksheet <csv>`,
   );
 }
 

@@ -6,7 +6,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { ClassError } from '../class-error.ts';
 import { moodleGroupOf } from '../intake/moodle-groups.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { grouped } from '../lists/match-rows.ts';
 import type { Account } from './account.ts';
 import type { Facts } from './facts.ts';
@@ -53,7 +53,7 @@ export async function moodleFeedbackZip(
   const readersOf = grouped(readers, ({ folder }) => [folder]);
   const files: Record<string, Uint8Array> = {};
   for (const { account, folder, text } of readers) {
-    const name = [printable(account.id)];
+    const name = [shownName(account.id)];
     if (text === undefined) continue;
     if (folder === '') facts.list('Not in the zip, without a number in Moodle', name);
     else if (readersOf(folder).some((other) => other.text !== text))

@@ -7,7 +7,7 @@
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
 import { defined, idKey } from '../intake/people.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { indexByFullNames, namesInFull } from '../lists/full-names.ts';
 import { grouped, matchRows, type NamedPerson } from '../lists/match-rows.ts';
 import { inQuotes } from '../lists/table.ts';
@@ -82,7 +82,7 @@ export function requireNamed<Named extends Student>(
 ): readonly Named[] {
   const { students, isAmbiguous } = find(row);
   if (students.length > 0 && !isAmbiguous) return students;
-  const names = students.map(({ id }) => printable(id)).join(' and ');
+  const names = students.map(({ id }) => shownName(id)).join(' and ');
   throw new ClassError(
     `${source}: ${inQuotes(row.id)} matches ${names || 'no student'}; use a login, an email address, a student number, or the name from the first column of grades.csv`,
   );

@@ -1,4 +1,6 @@
 /** Begins the account of a lab from its stored results: applies the course and the cap, and explains each loss. */
+
+import { counted } from '../../base/text/words.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import {
   beforeCap,
@@ -9,7 +11,6 @@ import {
   lostByKind,
 } from '../../run/points.ts';
 import { type Loss, lossesOf } from '../../run/report/losses.ts';
-import { counted } from '../../run/report/words.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Audience } from '../formats/audience.ts';
 import { redactFor } from '../formats/redact.ts';

@@ -10,7 +10,7 @@ import type { StoredSubmission } from '../directory.ts';
 import type { Person, PersonField } from '../formats/person.ts';
 import { NOTHING } from '../intake/open-submission.ts';
 import { identifiedBy, idKey, isSamePerson, keysOf, namesakesOf } from '../intake/people.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { grouped, hasOtherNumber, matchRows, type NamedPerson } from '../lists/match-rows.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
 import type { GradedClass } from './grading.ts';
@@ -55,7 +55,7 @@ export function studentsOf(gradings: readonly GradedClass[]): readonly Student[]
       const { students: found = [], isByName = false } = matches[at] ?? {};
       if (found.length > 1 && !isByName) {
         throw new ClassError(
-          `the submission "${printable(work.submission.id)}" in ${work.grading.path} has the ids of ${found.map(({ id }) => printable(id)).join(' and ')}; correct the class list, and run \`npx raft-lab class regrade\` with it`,
+          `the submission "${shownName(work.submission.id)}" in ${work.grading.path} has the ids of ${found.map(({ id }) => shownName(id)).join(' and ')}; correct the class list, and run \`npx raft-lab class regrade\` with it`,
         );
       }
       // The work joins a student only if it matches nobody else, and no id contradicts the match.
@@ -163,7 +163,7 @@ function refuseSecondSubmission(works: readonly NamedWork[]): void {
     const [first, second] = worksPerId.find((sharing) => sharing.length > 1) ?? [];
     if (first === undefined || second === undefined) continue;
     throw new ClassError(
-      `the submissions "${printable(first.submission.id)}" and "${printable(second.submission.id)}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,
+      `the submissions "${shownName(first.submission.id)}" and "${shownName(second.submission.id)}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,
     );
   }
 }

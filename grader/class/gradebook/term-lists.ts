@@ -6,7 +6,7 @@
  */
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { grouped } from '../lists/match-rows.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { TimeRow } from '../lists/time-list.ts';
@@ -117,7 +117,7 @@ function matchRowsOf(
       const mustMatch = list.isGiven && submitted !== null;
       if (mustMatch && isAmbiguous) {
         throw new ClassError(
-          `${sourceOf({ row, list })} names more than one student: ${named.map((one) => printable(one.id)).join(' and ')}; correct the row, or add an id that only one of them has`,
+          `${sourceOf({ row, list })} names more than one student: ${named.map((one) => shownName(one.id)).join(' and ')}; correct the row, or add an id that only one of them has`,
         );
       }
       if (mustMatch && named.length === 0)

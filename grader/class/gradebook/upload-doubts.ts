@@ -3,7 +3,7 @@ import { shellWord } from '../../run/report/replay-hint.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
 import { isOfUnknownGroup } from '../intake/partners.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import type { Contest } from '../record.ts';
 import { listedFor } from '../uploads/uploads.ts';
 import { type Doubt, regradeCommand } from './doubt.ts';
@@ -172,7 +172,7 @@ function contestedUpload({ path }: GradedClass, { kind, upload }: Contest): Doub
 
 /** The doubt about all students without an upload. It is the same for each of them. */
 function unclaimedUploads({ path }: GradedClass, uploads: readonly StoredSubmission[]): Doubt {
-  const names = uploads.slice(0, SHOWN_MAX).map(({ id }) => printable(id));
+  const names = uploads.slice(0, SHOWN_MAX).map(({ id }) => shownName(id));
   if (uploads.length > SHOWN_MAX) names.push(`${uploads.length - SHOWN_MAX} more`);
   return {
     cause: `These students have no upload, but the owners of these uploads are not all known: ${names.join(', ')}.`,

@@ -5,8 +5,9 @@
  * The cell can already have a comment. The kit replaces its own, and leaves one with a tutor's words alone. To tell them
  * apart, it removes every sentence that it could have written.
  */
+
+import { counted } from '../../base/text/words.ts';
 import { lossLines } from '../../run/report/losses.ts';
-import { counted } from '../../run/report/words.ts';
 import { labOf } from '../formats/results.ts';
 import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
 import { type Account, correctionsIn, isSkipped, isUnattempted, resultsOf } from './account.ts';

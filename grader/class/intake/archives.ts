@@ -20,7 +20,7 @@ import { refuseDeniedFile } from '../../sandbox/launch/machine-fault.ts';
 import { isCode, isGo, isMachineFault, isModule } from './code-files.ts';
 import { isExportName } from './export-names.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';
-import { printable, UnreadableError } from './unreadable.ts';
+import { shownName, UnreadableError } from './unreadable.ts';
 
 /** The magic bytes that identify each format. An archive's file extension can be wrong. */
 const FORMATS: readonly (readonly [bytes: string, format: string])[] = [
@@ -60,7 +60,7 @@ export async function filesInArchive(archive: HandedInFile): Promise<readonly Ha
 
 /** Like {@link filesInArchive}, but without the limits of one submission, because the archive may hold a class. */
 export async function allFilesIn(archive: HandedInFile): Promise<readonly HandedInFile[]> {
-  const where = printable(archive.path);
+  const where = shownName(archive.path);
   if (archive.size > BYTES_MAX) throw tooLarge(where);
   const bytes = await archive.read();
   if (bytes.length === 0) {
@@ -203,7 +203,7 @@ async function filesInZip(zip: ZipFile): Promise<readonly HandedInFile[]> {
     if (zip.entriesRead > ENTRIES_MAX) throw new Error('too many files');
     const path = nameOf(entry).normalize('NFC');
     if (path.endsWith('/')) continue;
-    if (files.has(path) && isCode(path)) throw new Error(`it contains ${printable(path)} twice`);
+    if (files.has(path) && isCode(path)) throw new Error(`it contains ${shownName(path)} twice`);
     // A .go file beside a Raft in TypeScript is never read, and must not make the archive unreadable.
     const isTwice = files.has(path) && isGo(path);
     files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
@@ -231,7 +231,7 @@ function fileInZip(zip: ZipFile, entry: Entry, path: string): HandedInFile {
       if (crc32(content) !== entry.crc32) throw new Error('the file is damaged (wrong checksum)');
       return content;
     } catch (error) {
-      throw explain(error, printable(path));
+      throw explain(error, shownName(path));
     }
   };
   const file = { path, size: entry.uncompressedSize, read };
@@ -305,7 +305,7 @@ function explain(error: unknown, where: string): unknown {
   refuseDeniedFile(error);
   if (isMachineFault(error)) return error;
   if ('code' in error && error.code === 'ERR_BUFFER_TOO_LARGE') return tooLarge(where);
-  const reason = printable(error.message).replace(/[.?!]+$/, '');
+  const reason = shownName(error.message).replace(/[.?!]+$/, '');
   const text = `the archive cannot be unpacked: ${reason}. Pack it again.`;
   return new UnreadableError('a broken archive', text, where);
 }

@@ -7,7 +7,7 @@ import { GROUP_MAX, tutorialsIn } from './partners.ts';
 import { ID_FIELDS, idKey, namesakesOf } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
 import type { ClassSubmission, HandedInClass } from './submissions.ts';
-import { printable } from './unreadable.ts';
+import { shownName } from './unreadable.ts';
 
 /** The lines about the places of the submissions in the export, and about their owners. */
 export function layoutRemarks(handedIn: HandedInClass): readonly string[] {
@@ -89,8 +89,8 @@ export function matchRemarks(
 
 function describeConflict({ id, record, people }: MatchConflict): string {
   const fieldsOf = ({ group: _, ...person }: Person): string =>
-    printable(Object.values(person).join(' | '));
-  return `${printable(id)} (${fieldsOf(record)}) names several students on the class list: ${people.map(fieldsOf).join(' and ')}. It counts for none of them. Correct the list or the export.`;
+    shownName(Object.values(person).join(' | '));
+  return `${shownName(id)} (${fieldsOf(record)}) names several students on the class list: ${people.map(fieldsOf).join(' and ')}. It counts for none of them. Correct the list or the export.`;
 }
 
 /** Returns the submissions without an id that match nobody, although their name is on the class list. */
@@ -129,6 +129,6 @@ const NAMES_SHOWN = 50;
 export function remark(text: string, names: readonly string[]): readonly string[] {
   if (names.length === 0) return [];
   const rest = names.length - NAMES_SHOWN;
-  const shown = names.slice(0, NAMES_SHOWN).map(printable).join(', ');
+  const shown = names.slice(0, NAMES_SHOWN).map(shownName).join(', ');
   return [`${text}: ${shown}${rest > 0 ? ` and ${rest} more` : ''}.`];
 }

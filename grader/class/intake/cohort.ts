@@ -25,7 +25,7 @@ import {
 import { moodleGroupOf } from './moodle-groups.ts';
 import { isSamePerson, keysOf } from './people.ts';
 import type { Attempt, ClassSubmission, HandedInClass } from './submissions.ts';
-import { printable } from './unreadable.ts';
+import { shownName } from './unreadable.ts';
 
 /** The location of a class, and the settings for finding its submissions. */
 export interface ClassSource {
@@ -119,7 +119,7 @@ function refuseUnclear({ submissions }: HandedInClass, { folder, attempt }: Clas
     )?.submitted;
     if (attempts.length < 2 || !time) continue;
     throw new ClassError(
-      `the last attempt of ${printable(id)} is unknown, because the time "${printable(time)}" cannot be read; export the submissions in English, remove the earlier attempts, or add --attempt best`,
+      `the last attempt of ${shownName(id)} is unknown, because the time "${shownName(time)}" cannot be read; export the submissions in English, remove the earlier attempts, or add --attempt best`,
     );
   }
 }

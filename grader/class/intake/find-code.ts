@@ -6,7 +6,7 @@ import { folderOf, includes, isUntouched, missing } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { otherVersions } from './other-versions.ts';
 import { namesakesOf, partFiles } from './part-files.ts';
-import { printable, UnreadableError } from './unreadable.ts';
+import { shownName, UnreadableError } from './unreadable.ts';
 
 /** A part of a submission that is graded without its Raft: the service, or a TLA+ module. */
 export interface FoundPart {
@@ -77,7 +77,7 @@ export async function findCode(
   if (best === undefined) throw missing(expectedIn(files, name), files);
   const others = written.filter((one) => !includes(best, one)).map(({ path }) => path);
   const unused = new Set([...others, ...(await otherVersions(best.code, files, skeleton))]);
-  return { ...best, unused: [...unused].slice(0, MOST.named).map(printable) };
+  return { ...best, unused: [...unused].slice(0, MOST.named).map(shownName) };
 }
 
 /** The name of a missing file in the language of the Raft. */

@@ -6,7 +6,7 @@ import { asUtf8, isModule } from './code-files.ts';
 import type { FoundPart, KnownWork } from './find-code.ts';
 import { folderOf, missing } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
-import { printable, UnreadableError } from './unreadable.ts';
+import { shownName, UnreadableError } from './unreadable.ts';
 
 /** The maximum number of files that are read, and of other versions that are named. */
 const MOST = { read: 50, named: 5 } as const;
@@ -48,7 +48,7 @@ export async function findModule(
   const [best] = [...changed, ...found];
   if (best === undefined) throw missing(name, files);
   const others = changed.filter(({ content }) => !content.equals(best.content));
-  const unused = others.slice(0, MOST.named).map(({ path }) => printable(path));
+  const unused = others.slice(0, MOST.named).map(({ path }) => shownName(path));
   const { content, ...part } = best;
   return { ...part, code: new Map([[name, content]]), unused };
 }
@@ -61,7 +61,7 @@ function plainName(path: string): string {
 
 async function contentOf(file: HandedInFile): Promise<Buffer> {
   if (file.size > FILE_MAX) {
-    throw new UnreadableError('too much code', tooLarge(file.size), printable(file.path));
+    throw new UnreadableError('too much code', tooLarge(file.size), shownName(file.path));
   }
   const content = await file.read();
   return asUtf8(content) ?? content;

@@ -7,7 +7,7 @@ import { findModule } from './find-module.ts';
 import { type FoundRaft, findRaft, folderOf, UNTOUCHED, unpackedFiles } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { movedInto } from './part-files.ts';
-import { asValue, printable, UnreadableError } from './unreadable.ts';
+import { asValue, shownName, UnreadableError } from './unreadable.ts';
 
 const FINDERS = { code: findCode, module: findModule } as const;
 
@@ -79,10 +79,10 @@ function withPart(work: FoundWork, part: string, found: FoundPart): FoundWork {
   if (isUntouched && work.problem !== null) return work;
   const notes = [
     ...work.notes.filter((note) => isUntouched || note !== UNTOUCHED),
-    ...(isInPlace ? [] : [`${printable(path)} was graded as ${name}.`]),
+    ...(isInPlace ? [] : [`${shownName(path)} was graded as ${name}.`]),
     ...(unused.length === 0
       ? []
-      : [`${printable(path)} was graded. Another version was ignored: ${unused.join(', ')}.`]),
+      : [`${shownName(path)} was graded. Another version was ignored: ${unused.join(', ')}.`]),
   ];
   // Without a Raft, the first part decides the folder. For `ada/kv/kv.go` it is `ada`, where `kv.ts` would be.
   const plainPath = isInPlace ? `${path.slice(0, -name.length)}${part}` : path;

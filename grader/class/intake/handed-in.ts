@@ -6,7 +6,7 @@ import { join, relative, sep } from 'node:path';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import { isInside } from '../../sandbox/files/paths.ts';
 import { refuseDeniedFile } from '../../sandbox/launch/machine-fault.ts';
-import { printable, UnreadableError } from './unreadable.ts';
+import { shownName, UnreadableError } from './unreadable.ts';
 
 export interface HandedInFile {
   /** The path in the submission, with `/` between its parts. */
@@ -42,7 +42,7 @@ export function checkedFiles(files: Iterable<HandedInFile>): readonly HandedInFi
     // An absolute path begins with `/`, or with a drive such as `C:`.
     const isAbsolute = /^(\/|[a-z]:)/i.test(file.path);
     if (parts.includes('..') || isAbsolute) {
-      const text = `the archive contains a file outside its folder: ${printable(file.path)}`;
+      const text = `the archive contains a file outside its folder: ${shownName(file.path)}`;
       throw new UnreadableError('a path out of the archive', text, null, 'forbidden');
     }
     if (parts.some(isIgnored)) continue;
@@ -104,7 +104,7 @@ export function refused(
   verdict: 'crashed' | 'forbidden' = 'crashed',
 ): HandedInFile {
   const read = async (): Promise<never> => {
-    const text = `${printable(path)} ${what}. Hand in the file itself.`;
+    const text = `${shownName(path)} ${what}. Hand in the file itself.`;
     throw new UnreadableError('a link or a device', text, null, verdict);
   };
   return { path, size: 0, read };

@@ -4,7 +4,7 @@
  * attempts.
  */
 import { createHash } from 'node:crypto';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import type { Person } from '../formats/person.ts';
 import type { Contest, DoubtfulMatch, SubmissionRecord } from '../record.ts';

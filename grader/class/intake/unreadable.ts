@@ -1,5 +1,5 @@
 /** The error for a submission in which the grader finds no Raft. */
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 
 export class UnreadableError extends SubmissionError {
@@ -19,7 +19,7 @@ export class UnreadableError extends SubmissionError {
 }
 
 /** A name from a submission, short and on one line. */
-export function printable(text: string): string {
+export function shownName(text: string): string {
   return visible(text.slice(0, 200)).replaceAll('\n', '\uFFFD');
 }
 

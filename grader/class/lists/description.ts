@@ -1,8 +1,8 @@
 /** Says how a list was read, so that the instructor sees a misreading before it changes a grade. */
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 import { PERSON_FIELDS } from '../formats/person.ts';
 import { repeatedIn } from '../intake/list-match.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { allMatch, filledCells, NAME_WORDS } from './cells.ts';
 import type { ClassList } from './class-list.ts';
 import { type ColumnChoice, columnName, columnsOf } from './columns.ts';
@@ -37,7 +37,7 @@ export function describeList(
     .filter(({ heading, values }) => heading !== '' || values.length > 0);
   const [firstField] = used[0] ?? [];
   const count = students.length - repeatedIn(students.map(({ person }) => person)).size;
-  const first = Object.values(students[0]?.person ?? {}).map(printable);
+  const first = Object.values(students[0]?.person ?? {}).map(shownName);
   return [
     `Read ${counted(count, 'student')} from ${layout.file}${layout.head === null ? ', which has no headings' : ''}.`,
     ...detail(

@@ -2,7 +2,7 @@
 import { ClassError } from '../class-error.ts';
 import { allFilesIn } from '../intake/archives.ts';
 import type { HandedInFile } from '../intake/handed-in.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { TABLE_BYTES_MAX } from './table.ts';
 import { type CellContext, formatsOf, stringOf } from './xlsx/cell-text.ts';
 import { gridOf, type SheetGrid } from './xlsx/grid.ts';
@@ -32,7 +32,7 @@ export async function readWorkbook(bytes: Buffer, file: string): Promise<Workboo
   } catch (error) {
     if (error instanceof ClassError || !(error instanceof Error)) throw error;
     const firstLine = error.message.replace(/\n.*/s, '');
-    return refuse(`cannot be read as a workbook (${printable(firstLine)})`);
+    return refuse(`cannot be read as a workbook (${shownName(firstLine)})`);
   }
 }
 

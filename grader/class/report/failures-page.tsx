@@ -1,10 +1,11 @@
 /** The page with all failures of a submission. The cells of a class report link to it. */
+
+import { capitalized, counted } from '../../base/text/words.ts';
 import { keepsPoints, type LabGrade, type ScenarioGrade } from '../../run/points.ts';
 import { MARGIN, type ReportLine } from '../../run/report/block-lines.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { GRADE_COMMAND } from '../../run/report/replay-hint.ts';
 import { failureHeading, wrappedReport } from '../../run/report/terminal.ts';
-import { capitalized, counted } from '../../run/report/words.ts';
 import { Separated } from './elements.tsx';
 import { renderPage } from './page.tsx';
 import { hasPassedAll } from './report-data.ts';

@@ -3,8 +3,8 @@
  * nobody.
  */
 
+import { counted } from '../../base/text/words.ts';
 import type { LabGrade } from '../../run/points.ts';
-import { counted } from '../../run/report/words.ts';
 import { BarCell, type ClassProps, Separated } from './elements.tsx';
 import { type FailureGroup, type FailureReason, failureGroups } from './failure-groups.ts';
 import { hasPassedAll, labsOf, playedOf } from './report-data.ts';

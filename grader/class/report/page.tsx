@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { STYLE } from './style.ts';
 
 /** Renders a page. Preact escapes all text, but it does not make control characters visible. */

@@ -1,5 +1,5 @@
 /** The part of a class report about submissions with similar code. */
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { SimilarGroup, SimilarPair } from '../similar/similar.ts';
 import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';

@@ -6,7 +6,7 @@
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
 import { isRecord } from '../../base/objects.ts';
 import { JsonError, readJson } from '../../base/saved-json.ts';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { ClassError } from '../class-error.ts';
 

@@ -5,7 +5,7 @@
  * replaces the due dates of an older one, but the times of earlier uploads stay.
  */
 import { basename } from 'node:path';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import type { TimeList, TimeRow } from '../lists/time-list.ts';
 import type { StoredList, StoredRow } from './format.ts';
 import { shortHash, TERM_FILE } from './store.ts';
@@ -76,7 +76,7 @@ export function isSameList(one: StoredList, other: StoredList): boolean {
 
 /** Names a list that the term has kept, such as `late.csv of 2026-12-02 in term.json`. */
 export function describeStored({ file, saved }: StoredList): string {
-  return `${printable(file)} of ${printable(saved.replace(/T.*/, ''))} in ${TERM_FILE}`;
+  return `${shownName(file)} of ${shownName(saved.replace(/T.*/, ''))} in ${TERM_FILE}`;
 }
 
 /** True for two versions of one list. Only the name of its file identifies an instructor's table. */

@@ -7,7 +7,7 @@ import { FolderBusy, type FolderLock, lockFolder } from '../../base/folder-lock.
 import { DRAFT_PREFIX } from '../../output/draft.ts';
 import { OutputFile, writeKitFile } from '../../output/file.ts';
 import { ClassError } from '../class-error.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { formatTermFacts, NO_FACTS, parseTermFacts, type TermFacts } from './format.ts';
 
 export const TERM_FILE = 'term.json';
@@ -63,7 +63,7 @@ async function waitForLock(term: string): Promise<FolderLock> {
       }
       if (tries === LOCK_TRIES) {
         throw new ClassError(
-          `${file} is in use by another command (${printable(error.owner)}); wait until it ends`,
+          `${file} is in use by another command (${shownName(error.owner)}); wait until it ends`,
         );
       }
       await wait(LOCK_PAUSE_MS);

@@ -3,7 +3,7 @@ import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
 import { idKey } from '../intake/people.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import { orderInExport, orderOnList } from './upload-order.ts';
 
 export interface DeclaredUploads {
@@ -57,7 +57,7 @@ function findNamed(
 }
 
 function refuse(option: string, name: string, problem: string): never {
-  throw new ClassError(`${option} ${printable(name)}: ${problem}`);
+  throw new ClassError(`${option} ${shownName(name)}: ${problem}`);
 }
 
 function namesOf({ name, login, email, student }: Person): readonly string[] {

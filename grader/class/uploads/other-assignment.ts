@@ -10,7 +10,7 @@ import type { ClassSource } from '../intake/cohort.ts';
 import { moodleGroupOf } from '../intake/moodle-groups.ts';
 import { hashOf, type OpeningOptions } from '../intake/open-submission.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import type { SubmissionRecord } from '../record.ts';
 import { codeHashOf } from './upload-history.ts';
 import { orderInExport } from './upload-order.ts';
@@ -45,7 +45,7 @@ export async function refuseGradedElsewhere(
   ];
   if (known !== undefined) {
     refuse(
-      `${printable(known.id)} in ${download.folder} is an upload`,
+      `${shownName(known.id)} in ${download.folder} is an upload`,
       'Download the submissions of this assignment. To count one upload for both, rename it to the login of its student, or to its group.',
     );
   }

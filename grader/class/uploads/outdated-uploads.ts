@@ -8,7 +8,7 @@ import { ResultsDirectory } from '../directory.ts';
 import { isListedAs } from '../intake/list-match.ts';
 import { hashOf, type OpeningOptions } from '../intake/open-submission.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
-import { printable } from '../intake/unreadable.ts';
+import { shownName } from '../intake/unreadable.ts';
 import type { SubmissionRecord } from '../record.ts';
 import { replacedBy } from '../term.ts';
 import { hashesIn } from './upload-history.ts';
@@ -56,14 +56,14 @@ async function isOutdated(
   if (replaced.has(hash)) {
     const isDated = inExport !== 'unknown' || onList !== 'unknown' || isOfReplaced(rows, record);
     if (isDated || isRepair || record.isRepaired) return true;
-    const name = shellWord(printable(id));
+    const name = shellWord(shownName(id));
     throw new ClassError(
       `${name} has code that other code has replaced before. If this download is old, grade a new one. If the graded code is your repair, add --repaired ${name}. If the student has gone back to this code, add --reverted ${name}`,
     );
   }
   if (graded.has(hash) || onList !== 'older') return false;
   throw new ClassError(
-    `${rows[0]?.source} has an earlier upload of ${printable(id)} than the graded one, so their other code may be older too. Download the submissions and the list again`,
+    `${rows[0]?.source} has an earlier upload of ${shownName(id)} than the graded one, so their other code may be older too. Download the submissions and the list again`,
   );
 }
 

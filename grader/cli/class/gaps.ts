@@ -1,6 +1,6 @@
 /** The lines about submissions that still wait for their grades. */
 
-import { plainly } from '../../run/report/visible.ts';
+import { plainly } from '../../base/text/visible.ts';
 import { print } from '../common/terminal.ts';
 
 /** Names the submissions that have no grade in these results folders. */

@@ -25,7 +25,7 @@ import { type NameFinder, requireNamed } from '../../class/gradebook/names.ts';
 import { accountText, stateColumns, stateOpen } from '../../class/gradebook/reasons.ts';
 import { writeTable } from '../../class/gradebook/table.ts';
 import { TermCells } from '../../class/gradebook/term-cells.ts';
-import { printable } from '../../class/intake/unreadable.ts';
+import { shownName } from '../../class/intake/unreadable.ts';
 import { grouped } from '../../class/lists/match-rows.ts';
 import type { StoredColumn, StoredList } from '../../class/term-file/format.ts';
 import type { Course } from '../../grade/course/course.ts';
@@ -85,7 +85,7 @@ export async function makeDocument(
     const late = lines.filter(({ account }) => account?.labs.some((lab) => lab.isMarkedLate));
     facts.list(
       "Late in the worksheet, but Moodle's own penalties need --worksheet in place of --export",
-      late.map(({ name }) => printable(name)),
+      late.map(({ name }) => shownName(name)),
     );
   }
   const inSheet = lines.filter(({ row }) => row !== undefined);

@@ -1,6 +1,8 @@
 /** Reads the files that `class gradebook` computes the accounts from. */
 import { realpathSync } from 'node:fs';
 import { allLabs } from '../../../labs/optional.ts';
+import { visible } from '../../base/text/visible.ts';
+import { counted } from '../../base/text/words.ts';
 import { ClassError } from '../../class/class-error.ts';
 import { type LatePolicy, readPolicy } from '../../class/gradebook/late/late-policy.ts';
 import type { GivenList } from '../../class/gradebook/late/listed-times.ts';
@@ -9,8 +11,6 @@ import { readTable } from '../../class/lists/table.ts';
 import { readTimeList } from '../../class/lists/time-list.ts';
 import { savedAt } from '../../class/term-file/store.ts';
 import type { Course } from '../../grade/course/course.ts';
-import { visible } from '../../run/report/visible.ts';
-import { counted } from '../../run/report/words.ts';
 import { UsageError } from '../command-line.ts';
 import { read } from '../common/files.ts';
 import { columnChoice, readList } from '../common/list-options.ts';

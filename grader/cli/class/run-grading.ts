@@ -1,5 +1,6 @@
 /** Runs a grading whose settings are known, records it in its term, and prints its summary. */
 import { dirname } from 'node:path';
+import { plainly } from '../../base/text/visible.ts';
 import {
   type ClassGrading,
   type ClassOutcome,
@@ -11,7 +12,6 @@ import { buildPrograms } from '../../grade/build.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { referenceFingerprints } from '../../publish/handout/fingerprints.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { courseFileFrom } from '../common/course.ts';
 import { linkKit } from '../common/link-kit.ts';
 import { counted, print } from '../common/terminal.ts';

@@ -1,6 +1,6 @@
 /** Injects faults into real servers under load, and judges the answers and the run. */
 
-import { describeMisfit, linearizability } from '../../../labs/linearizable.ts';
+import { describeMisfit, linearizability } from '../../../labs/shared/store/linearizable.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
 import { checkLinearizable, type Linearizability } from '../../checkers/linearizability.ts';
 import { RealCluster } from '../../real-cluster/real-cluster.ts';

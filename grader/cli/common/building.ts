@@ -1,11 +1,11 @@
 /** Shows a status line while a student's code is built. Only Go needs it, because its first build is slow. */
 
+import { plainly } from '../../base/text/visible.ts';
 import { codeIn } from '../../grade/code.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
 import type { Workers } from '../../practice/round/runner.ts';
 import { mainFilesOf, RAFT_FILE } from '../../run/lab.ts';
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { ProgressLine } from './progress-line.ts';
 import { print } from './terminal.ts';
 

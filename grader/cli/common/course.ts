@@ -7,6 +7,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
+import { plainly } from '../../base/text/visible.ts';
 import { codeIn, languageIn } from '../../grade/code.ts';
 import { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { applyCourse, isSameId, weighLabs } from '../../grade/course/apply.ts';
@@ -19,7 +20,6 @@ import {
 } from '../../grade/course/course.ts';
 import { fileOf, type Lab } from '../../run/lab.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { isInside } from '../../sandbox/files/paths.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { UsageError } from '../command-line.ts';

@@ -1,9 +1,10 @@
 /** The results folders that a command line names. */
+
+import { plainly } from '../../base/text/visible.ts';
 import { ResultsDirectory } from '../../class/directory.ts';
 import { asScoredBy } from '../../class/rescored.ts';
 import { type AppliedCourse, isWholeLab } from '../../grade/course/applied-course.ts';
 import { isSameId } from '../../grade/course/apply.ts';
-import { plainly } from '../../run/report/visible.ts';
 
 /**
  * Opens a results folder, and scores it by the course if there is one. Prints a note for each mismatch between the two.

@@ -1,7 +1,7 @@
 /** Prints lines to the terminal, in colour if the terminal supports it. */
 import { styleText } from 'node:util';
 
-export { counted } from '../../run/report/words.ts';
+export { counted } from '../../base/text/words.ts';
 
 type Style = Parameters<typeof styleText>[0];
 

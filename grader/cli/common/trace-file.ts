@@ -2,11 +2,11 @@
 
 import { gunzipSync } from 'node:zlib';
 import { decodeText } from '../../base/decode.ts';
+import { plainly } from '../../base/text/visible.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { Task } from '../../grade/reader-messages.ts';
 import { Reader, ReaderEnded } from '../../grade/reader-process.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { UsageError } from '../command-line.ts';
 import { read } from './files.ts';

@@ -2,11 +2,12 @@
  * The work of `course check`. It prints a summary of a course file, and looks for unfair private scenarios: those that
  * a correct Raft fails.
  */
+
+import { plainly } from '../../base/text/visible.ts';
 import { readCorrections } from '../../class/lists/correction-list.ts';
 import { readTable } from '../../class/lists/table.ts';
 import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { readList } from '../common/list-options.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';

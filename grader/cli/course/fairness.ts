@@ -1,10 +1,11 @@
 /** Plays private scenarios on correct Rafts. A scenario is unfair if a correct Raft loses points in it. */
+
+import { plainly } from '../../base/text/visible.ts';
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { blameScenario, placeOfText } from '../../grade/private/places.ts';
 import type { CorrectRaft } from '../../practice/own-scenarios/test-subjects.ts';
 import { hasFeature, type Lab } from '../../run/lab.ts';
-import { plainly } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { playScenario } from '../../worker/local/in-process.ts';

@@ -2,6 +2,7 @@
  * The summary of a course file that `course check` prints: points, due dates, the late policy and gradebook columns.
  */
 
+import { plainly } from '../../base/text/visible.ts';
 import type {
   Course,
   CourseColumn,
@@ -11,7 +12,6 @@ import type {
 import { NO_LAST_DAY } from '../../grade/course/read-late.ts';
 import type { Lab } from '../../run/lab.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
-import { plainly } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { counted } from '../common/terminal.ts';
 

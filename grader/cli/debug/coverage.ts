@@ -6,15 +6,15 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeText } from '../../base/decode.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
+import { plainly } from '../../base/text/visible.ts';
+import { counted } from '../../base/text/words.ts';
 import { type CodeCoverage, coverageOf, type UnrunCode } from '../../diagnosis/coverage.ts';
 import { goCoverage } from '../../diagnosis/go/go-coverage.ts';
 import { isGo } from '../../diagnosis/go/go-lines.ts';
 import { ProbedCode } from '../../diagnosis/probed-code.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
-import { plainly } from '../../run/report/visible.ts';
-import { counted } from '../../run/report/words.ts';
 import type { Subject } from '../../run/subject.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import type { ServiceSubject } from '../../service/subject.ts';

@@ -1,8 +1,8 @@
 /** The files that a round of `raft-lab lab` writes and reads: the picture of its failure, and the run that a search has found. */
 
+import { plainly } from '../../base/text/visible.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import type { FailureKeeper } from '../../practice/round/round-options.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { nameFor, readSavedSchedules, saveSchedule } from '../../worker/local/saved-schedules.ts';
 import { withPicture } from '../common/picture.ts';
 

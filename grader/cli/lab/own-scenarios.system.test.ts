@@ -46,7 +46,7 @@ describe('lab 2T', () => {
     [
       'scenarios of another lab',
       `export { agreement as scenarios } from '${ROOT}labs/2B/agreement.ts';`,
-      /imports labs\/2B\/[\w.-]+\. Import only files directly in labs\//,
+      /imports labs\/2B\/[\w.-]+\. Import no file of another lab/,
     ],
     ['a file without scenarios', 'export {};', /it must have `export const scenarios/],
   ])('refuses %s', async (_, source, message) => {

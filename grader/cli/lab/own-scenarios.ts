@@ -35,7 +35,7 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   const script = await compileScenarios(file);
   const copied = fileOfAnotherLab(file, sourcesOfScript(script));
   if (copied !== undefined) {
-    throw new UsageError(`${file} imports ${copied}. Import only files directly in labs/.`);
+    throw new UsageError(`${file} imports ${copied}. Import no file of another lab.`);
   }
   const program = await buildProgram('grader/practice/own-scenarios/worker.ts');
   const isDetailed = raft !== undefined;
@@ -48,8 +48,8 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   return isComplete(run) ? 0 : 1;
 }
 
-/** Matches a path in a lab's folder, such as `labs/2A/`. `labs/timed/` is no lab: `labs/search.ts` imports it. */
-const IN_A_LAB = /^labs\/(?!timed\/)[^/]+\//;
+/** Matches a path in a lab's folder, such as `labs/2A/`. `labs/shared/` is no lab. */
+const IN_A_LAB = /^labs\/(?!shared\/)[^/]+\//;
 
 /**
  * Returns a file that the scenarios import from the folder of another lab, if there is one.

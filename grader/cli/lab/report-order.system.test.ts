@@ -1,4 +1,5 @@
 /** The order of the reports in a round, on a lab whose runs end as each test says. */
+
 import { expect, it, vi } from 'vitest';
 import { type RunJob, reportOf } from '../../grade/jobs.ts';
 import type { LabResults } from '../../practice/round/results.ts';
@@ -6,6 +7,7 @@ import { LabRound } from '../../practice/round/round.ts';
 import type { FailureKeeper } from '../../practice/round/round-options.ts';
 import { runnerOf } from '../../practice/round/runner.ts';
 import { RUNS } from '../../practice/round/runs.test-helper.ts';
+import { unpainted } from '../../run/report/terminal.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { scheduleWith } from '../../run/search/schedules.test-helper.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
@@ -66,7 +68,7 @@ async function reportsOf(round: LabRound, first?: string): Promise<readonly unkn
 function screenOf(results: LabResults): string {
   const state = { results, scroll: 0, hint: null, notice: null, usualFolder: 'skeleton' };
   const size = { columns: 100, rows: 24 };
-  return screenRows({ ...state, view: 'verdict' }, size, (_, text) => text).join('\n');
+  return screenRows({ ...state, view: 'verdict' }, size, unpainted).join('\n');
 }
 
 it.each<[readonly RunName[], string]>([

@@ -6,6 +6,7 @@ import { type LabChoice, type LabResults, labGradeOf } from '../../practice/roun
 import { LabRound } from '../../practice/round/round.ts';
 import type { RoundOptions } from '../../practice/round/round-options.ts';
 import type { Workers } from '../../practice/round/runner.ts';
+import { unpainted } from '../../run/report/terminal.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from './in-files.ts';
 import { closingLines } from './plain-output.ts';
@@ -52,7 +53,7 @@ it('the last failure is played first, and its verdict comes before any other', a
 it('finished labs end in "done", and not in a report about a lab that is not begun', async () => {
   const choice = choiceOf(await studentRaft(), '2A.6', '2B.1', '2C.1', '2D.1', '2E.1', '2E.8');
   const results = await played({ ...choice, isWhole: true }, {});
-  const lines = closingLines(results, { size: null, paint: (_, text) => text });
+  const lines = closingLines(results, { size: null, paint: unpainted });
   expect(lines.at(-5)).toMatch(/^Labs 2A to 2D are done: (\d+) of \1 points\. What to try next:$/);
   expect(lines.at(-4)).toContain('npx raft-lab lab 2E --watch');
   expect(lines.at(-6)).toMatch(/^Read steps 6 to 7 of lab 2D too/);

@@ -1,8 +1,8 @@
 /** Tells the two arguments of `raft-lab play` apart, a Raft and a run, and reads the run. */
 import { statSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
+import { plainly } from '../../base/text/visible.ts';
 import { languageIn } from '../../grade/code.ts';
-import { plainly } from '../../run/report/visible.ts';
 import type { TimedSchedule } from '../../run/timed-schedule.ts';
 import { RunRefused, readRunFile, readRunLink } from '../../viewer/playground/run-link.ts';
 import { UsageError } from '../command-line.ts';

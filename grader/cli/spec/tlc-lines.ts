@@ -1,5 +1,6 @@
 /** Describes what TLC has found: a counterexample of Raft, the disk or the service in words, and any other as its states. */
 
+import { visible } from '../../base/text/visible.ts';
 import type { SpecState } from '../../formal/conformance/spec-state.ts';
 import { ValueError } from '../../formal/tla/error.ts';
 import type { Lasso, State, TlcBehaviour } from '../../formal/tla/tlc/behaviour.ts';
@@ -8,7 +9,6 @@ import { unmarkedLines, warningsOf } from '../../formal/tla/tlc/messages.ts';
 import type { TlcRun } from '../../formal/tla/tlc/run.ts';
 import { readValue, UnreadableValue } from '../../formal/tla/values/read.ts';
 import type { CheckVerdict } from '../../formal/tla/verdict/verdict.ts';
-import { visible } from '../../run/report/visible.ts';
 import { counted } from '../common/terminal.ts';
 import {
   type CheckOrigin,

@@ -1,4 +1,6 @@
 /** Compares recorded runs with the specification. */
+
+import { visible } from '../../base/text/visible.ts';
 import { NO_SLOW_DISKS } from '../../formal/conformance/run-reader.ts';
 import { specSource } from '../../formal/conformance/spec-source.ts';
 import { buildPrograms } from '../../grade/build.ts';
@@ -7,7 +9,6 @@ import type { SeedExplanation, Session } from '../../grade/session.ts';
 import { EXPLAIN_TRACE } from '../../grade/trace-file.ts';
 import { hasFeature, type Lab } from '../../run/lab.ts';
 import { actionLines, countLines } from '../../run/report/action-lines.ts';
-import { visible } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { seedsOf } from '../../run/seeds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';

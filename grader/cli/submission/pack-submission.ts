@@ -2,6 +2,8 @@
 
 import { relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
+import { plainly } from '../../base/text/visible.ts';
+import { counted } from '../../base/text/words.ts';
 import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { importedFiles } from '../../class/intake/imported-files.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
@@ -19,8 +21,6 @@ import { MAIN_CODE, type MainFile } from '../../run/lab-kinds.ts';
 import type { Grade } from '../../run/points.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { totals } from '../../run/report/terminal.ts';
-import { plainly } from '../../run/report/visible.ts';
-import { counted } from '../../run/report/words.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { contractNotes } from '../../sandbox/files/contract.ts';
 import { DEFAULT_LEVEL } from '../../sandbox/launch/level.ts';

@@ -3,6 +3,7 @@
  * of the present grading.
  */
 import { basename, resolve } from 'node:path';
+import { plainly } from '../../base/text/visible.ts';
 import type { Audience } from '../../class/formats/audience.ts';
 import { redactFor } from '../../class/formats/redact.ts';
 import type { RunReport } from '../../class/formats/test-result.ts';
@@ -10,7 +11,6 @@ import { clearPlaceInUpload } from '../../output/aside.ts';
 import { OutputFile } from '../../output/file.ts';
 import type { Grade } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { convert } from '../common/formats.ts';
 import { reportsOutput, reportsText } from '../common/reports-file.ts';
 

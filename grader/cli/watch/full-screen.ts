@@ -5,7 +5,7 @@
 import { writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { emitKeypressEvents, type Key } from 'node:readline';
-import type { TerminalSize } from '../../run/report/columns.ts';
+import type { TerminalSize } from '../../base/text/columns.ts';
 import { renewCompiler } from '../../sandbox/compile/compiler.ts';
 import { terminalSize } from '../lab/play-labs.ts';
 

@@ -1,9 +1,11 @@
 /** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
+
 import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
+import type { TerminalSize } from '../../base/text/columns.ts';
 import { hintsFor } from '../../practice/round/hints.ts';
 import { isRaftLab } from '../../run/lab.ts';
-import type { TerminalSize } from '../../run/report/columns.ts';
+import { unpainted } from '../../run/report/terminal.ts';
 import { handoutOf, scriptOf } from '../places.ts';
 import { bodyOf } from './screen.ts';
 import { hasReport, type ScreenState } from './views.ts';
@@ -24,7 +26,7 @@ export function afterKey(state: ScreenState, key: string, size: TerminalSize): S
   if (key === 'l') return show('list');
   if (key === 'f' && hasReport(state)) return show('report');
   if (['escape', 'return', 'backspace'].includes(key)) return show('verdict');
-  const { scroll, height } = bodyOf(state, size, (_, text) => text);
+  const { scroll, height } = bodyOf(state, size, unpainted);
   const moves = new Map([
     ['up', -1],
     ['k', -1],

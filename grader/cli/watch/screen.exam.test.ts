@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { type TerminalSize, widthOf } from '../../base/text/columns.ts';
 import {
   MISTAKE_NAMES,
   MISTAKES,
@@ -10,10 +11,9 @@ import { type LabChoice, type LabResults, noResults } from '../../practice/round
 import { LabRound } from '../../practice/round/round.ts';
 import type { Workers } from '../../practice/round/runner.ts';
 import { isFaultyStep } from '../../run/report/blocks.ts';
-import { type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import { headlineOf } from '../../run/report/failure-text.ts';
 import { quotedRows } from '../../run/report/quoted-lines.ts';
-import type { Painter } from '../../run/report/terminal.ts';
+import { unpainted } from '../../run/report/terminal.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { resultsWithPaths } from '../common/code-paths.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
@@ -25,7 +25,6 @@ import { screenRows } from './screen.ts';
 import type { ScreenState } from './views.ts';
 
 const USUAL = { columns: 80, rows: 24 };
-const paint: Painter = (_, text) => text;
 
 /** Plays until the next thing has its steps. */
 async function firstReport(choice: LabChoice, workers: Workers): Promise<LabResults> {
@@ -79,7 +78,7 @@ describe('the screen', () => {
     screenRows(
       keys.reduce((now, key) => afterKey(now, key, size), from),
       size,
-      paint,
+      unpainted,
     );
 
   it('fits every size, in every view', () => {
@@ -165,9 +164,9 @@ describe('in 80 columns and 24 rows', () => {
       const results = await resultsOf(name);
       const { problem, next } = resultsWithPaths(results);
       const verdict = wordsOf([problem ?? headlineOf(next?.failure?.run ?? expect.fail())]);
-      const screen = screenRows(stateOf(results), USUAL, paint);
+      const screen = screenRows(stateOf(results), USUAL, unpainted);
       const plain = [openingLines, closingLines]
-        .flatMap((lines) => lines(results, { size: USUAL, paint }))
+        .flatMap((lines) => lines(results, { size: USUAL, paint: unpainted }))
         .slice(-(USUAL.rows - 1));
       const { crash = [], quote = [] } = next?.failure?.focus ?? {};
       const [first] = [...crash, ...quote];

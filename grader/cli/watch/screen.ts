@@ -12,6 +12,8 @@
  * gets fewer of these parts. No row is wider than the terminal.
  */
 import { labs as allLabs } from '../../../labs/index.ts';
+import { clipped, type TerminalSize, widthOf } from '../../base/text/columns.ts';
+import { plainly } from '../../base/text/visible.ts';
 import { moreSeedsText } from '../../practice/round/more-seeds.ts';
 import { pathOf } from '../../practice/round/path.ts';
 import {
@@ -27,9 +29,7 @@ import {
 } from '../../practice/round/results.ts';
 import type { Lab } from '../../run/lab.ts';
 import { gradeAll } from '../../run/points.ts';
-import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import type { Painter } from '../../run/report/terminal.ts';
-import { plainly } from '../../run/report/visible.ts';
 import { resultsWithPaths } from '../common/code-paths.ts';
 import {
   canDebug,

@@ -4,6 +4,8 @@
  * report, a hint, and the list of scenarios.
  */
 
+import { clipped, firstRows, folded, type TerminalSize } from '../../base/text/columns.ts';
+import { plainly, visible } from '../../base/text/visible.ts';
 import { ignoredLayerNotes } from '../../grade/go/layers.ts';
 import { pathOf } from '../../practice/round/path.ts';
 import {
@@ -22,12 +24,10 @@ import {
 import { readingLines } from '../../practice/round/steps-to-read.ts';
 import { isRaftLab, type Lab, supports } from '../../run/lab.ts';
 import { type RaftLanguage, supportsIn } from '../../run/languages.ts';
-import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
 import { inFull } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { passedText, stubLines } from '../../run/report/lab-screen.ts';
 import { briefly, measurementsOf, type Painter } from '../../run/report/terminal.ts';
-import { plainly, visible } from '../../run/report/visible.ts';
 
 /** A text with its colour; `null` is plain text. */
 export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];

@@ -1,5 +1,5 @@
 /** Values and actions of the specification as a student's code has them. */
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { inOrder } from '../tla/values/order.ts';
 import { show } from '../tla/values/print.ts';
 import { FiniteSet, Func, Text, type Value } from '../tla/values/value.ts';

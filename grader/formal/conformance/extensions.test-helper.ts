@@ -1,6 +1,6 @@
 /** One short run that uses all extensions, and Rafts that differ from the reference in it. */
 import { labs } from '../../../labs/index.ts';
-import { journal } from '../../../labs/journal.ts';
+import { journal } from '../../../labs/shared/store/journal.ts';
 import { extend } from '../../../reference/extensions/index.ts';
 import { andThen, is, type Layered, only } from '../../../reference/extensions/layer.ts';
 import { raft } from '../../../reference/raft.ts';

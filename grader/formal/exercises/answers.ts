@@ -5,7 +5,7 @@
  * cost only the exercises that need it. So if the whole module does not parse, its text is cut into stretches of one
  * unit each, and every stretch is parsed alone. Those that fail are kept as "unreadable", with their errors.
  */
-import { withCommas } from '../../run/with-commas.ts';
+import { withCommas } from '../../base/text/with-commas.ts';
 import { type Complaint, SpecError, specError } from '../tla/error.ts';
 import type { Unit } from '../tla/syntax/ast.ts';
 import type { Parse } from '../tla/syntax/parse.ts';

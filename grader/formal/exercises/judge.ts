@@ -8,7 +8,7 @@
  * The same module and seed always give the same result.
  */
 
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { type RunResult, resultWithoutRun } from '../../run/verdict.ts';
 import type { Answers } from './answers.ts';
@@ -54,10 +54,10 @@ export function judgeExercise(
   const { verdict = 'passed', text = '', lines = [], recording = null } = failure ?? {};
   const { file, line = 1 } = failure ?? {};
   return {
-    ...resultWithoutRun({ scenario: id, seed }, verdict, printable(text)),
+    ...resultWithoutRun({ scenario: id, seed }, verdict, shortAndBlanked(text)),
     rule: verdict === 'wrong' ? { id: name, sentence: `${title}.`, paper } : null,
-    ...(file !== undefined && { file, problems: [{ file, line, message: printable(text) }] }),
-    lines: lines.map(printable),
+    ...(file !== undefined && { file, problems: [{ file, line, message: shortAndBlanked(text) }] }),
+    lines: lines.map(shortAndBlanked),
     recording: recording && { ...recording, run: { ...recording.run, seed } },
   };
 }
@@ -84,6 +84,6 @@ function judgeFormula(attempt: ExerciseAttempt): ExerciseFailure | null {
 }
 
 /** Shortens a text, and blanks its control and invisible format characters. It may quote them from the module. */
-function printable(text: string): string {
+function shortAndBlanked(text: string): string {
   return shortened(text).replace(/\p{Cc}|\p{Cf}/gu, ' ');
 }

@@ -5,7 +5,7 @@
  * The TLA+ compiler translates each expression to JavaScript text, and lets a `Reach` wrap that text, normally to
  * measure coverage. The `Meter` is a `Reach` that wraps it in a call which counts the work, and throws at a limit.
  */
-import { withCommas } from '../../run/with-commas.ts';
+import { withCommas } from '../../base/text/with-commas.ts';
 import type { Program } from '../tla/semantics/program.ts';
 import { Reach } from '../tla/semantics/reach.ts';
 import type { Expr, ExprOf } from '../tla/syntax/ast.ts';

@@ -6,7 +6,7 @@
  */
 
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { at, field, nameOf } from '../conformance/values.ts';
 import type { Place } from '../tla/error.ts';
 import { inOrder } from '../tla/values/order.ts';

@@ -2,7 +2,7 @@
 
 import { Ajv, type ErrorObject } from 'ajv';
 import { isRecord } from '../../base/objects.ts';
-import { didYouMean } from '../../run/report/similar-words.ts';
+import { didYouMean } from '../../base/text/similar-words.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import schema from './course.schema.json' with { type: 'json' };
 import type { CourseLatePolicy } from './course.ts';

@@ -13,7 +13,7 @@ import {
 import { decodeText } from '../../base/decode.ts';
 import type { FileContent } from '../../base/saved-json.ts';
 import { STRAY_BYTE } from '../../base/stray-byte.ts';
-import { plainly } from '../../run/report/visible.ts';
+import { plainly } from '../../base/text/visible.ts';
 import { CourseError } from './course.ts';
 
 /** The keys that lead to a value, such as `['labs', '2A', 'drop', '0']`. */

@@ -3,13 +3,13 @@
  * ending before that is a fault of the installation, and never a verdict.
  */
 import type { Readable } from 'node:stream';
+import { visible } from '../../base/text/visible.ts';
 import {
   failureOf,
   InstallationError,
   type ProgramEnd,
   REINSTALL,
 } from '../../run/installation-error.ts';
-import { visible } from '../../run/report/visible.ts';
 import { startDenied } from '../../sandbox/launch/user-limits.ts';
 
 /** The number of characters that are kept. Node quotes the line of an error, which is long in a minified file. */

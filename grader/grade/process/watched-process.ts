@@ -11,7 +11,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import type { Readable } from 'node:stream';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import type { Launch } from '../../sandbox/launch/launch.ts';
 import { lowLimits } from '../../sandbox/launch/user-limits.ts';
 import { kill, start } from './cleanup.ts';

@@ -1,5 +1,5 @@
 /** Decides what loading does to the work: which files it replaces, and what the page says about it. */
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { filesWhere, listOf } from './file-names.ts';
 import {

@@ -7,8 +7,8 @@
  */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import { counted } from '../../base/text/words.ts';
 import { type Feature, type Lab, SERVICE_FILE } from '../../run/lab.ts';
-import { counted } from '../../run/report/words.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
 import {
   type ChangeAuthor,

@@ -4,9 +4,9 @@
  */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { visible } from '../../base/text/visible.ts';
+import { counted } from '../../base/text/words.ts';
 import { fileOf, isServiceLab } from '../../run/lab.ts';
-import { visible } from '../../run/report/visible.ts';
-import { counted } from '../../run/report/words.ts';
 import { isTla } from '../files/file-names.ts';
 import type { TypesClient } from '../types/types-client.ts';
 import { CodeEditor } from './code-editor.ts';

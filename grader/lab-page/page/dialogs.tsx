@@ -2,7 +2,7 @@
 import { type Signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { WorkError } from '../files/work-error.ts';
 
 /** Returns the message of an error that the student can correct. Throws any other error. */

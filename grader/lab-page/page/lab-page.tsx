@@ -6,7 +6,7 @@
 
 import { computed, effect } from '@preact/signals';
 import { render } from 'preact';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { readAddress, writeAddress } from '../../viewer/address.ts';
 import { loadReportProgram } from '../engine/watched-worker.ts';
 import { changedPaths } from '../files/changes.ts';

@@ -1,7 +1,7 @@
 /** Texts in which functions, files and lines are links into the editor. */
 import { type ComponentChildren, h } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { linkedParts, placeOf } from './places.ts';
 import { CitedText, SiteLink } from './site-link.tsx';
 import type { BenchProps, Workbench } from './workbench.ts';

@@ -4,6 +4,7 @@
  */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { counted } from '../../base/text/words.ts';
 import { moreSeedsText } from '../../practice/round/more-seeds.ts';
 import {
   brokenLabLines,
@@ -18,7 +19,6 @@ import {
 import { readingLines } from '../../practice/round/steps-to-read.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import { headlineOf } from '../../run/report/failure-text.ts';
-import { counted } from '../../run/report/words.ts';
 import { ExampleResult, exampleStatus } from './example-result.tsx';
 import { LinkedText } from './linked-text.tsx';
 import { PickedReport, ScenarioReport } from './report.tsx';

@@ -1,9 +1,9 @@
 /** The scenarios with their verdicts and points. A click shows the result of one. */
 
+import { visible } from '../../base/text/visible.ts';
 import { gradesOf, isPassed, type LabResults, labGradeOf } from '../../practice/round/results.ts';
 import type { Lab } from '../../run/lab.ts';
 import { briefly } from '../../run/report/terminal.ts';
-import { visible } from '../../run/report/visible.ts';
 import type { BenchProps } from './workbench.ts';
 
 export const MARKS = { passed: '✓', failed: '✗', habit: '!', open: '○' } as const;

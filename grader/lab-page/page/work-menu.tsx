@@ -3,7 +3,7 @@
  */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { changedPaths } from '../files/changes.ts';
 import { listOf } from '../files/file-names.ts';
 import type { EarlierWork } from '../files/stored-format.ts';

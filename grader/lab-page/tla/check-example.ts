@@ -1,6 +1,6 @@
 /** Runs the model checker on an example of the handout of lab 2S, such as `Toy.tla` with its `Toy.cfg`. */
 
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { located } from '../../formal/exercises/answers.ts';
 import { compileModel } from '../../formal/tla/check/model.ts';
 import { search } from '../../formal/tla/check/search.ts';

@@ -1,5 +1,5 @@
 /** The outcomes of generated mutants, as lines for the terminal. */
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import type { GeneratedResult, MutantOutcome } from './outcomes.ts';
 import { verdictOn } from './verdicts.ts';
 

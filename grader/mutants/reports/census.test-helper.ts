@@ -1,4 +1,5 @@
 /** Measures where the report of a wrong Raft points. */
+
 import { expect } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
@@ -12,6 +13,7 @@ import { gradeScenario } from '../../run/points.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { replayHint } from '../../run/report/replay-hint.ts';
 import { stepSentence } from '../../run/report/step-sentence.ts';
+import { unpainted } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { shortestRun } from '../../run/search/shortest-run.ts';
 import { recordingOf } from '../../run/search/shrink.ts';
@@ -123,7 +125,7 @@ export function reportOf(
   const { run, code = [], focus } = details;
   return {
     text: [run.text, ...code].join('\n'),
-    rows: fittedReport(details, { columns: 100, rows: Infinity }, (_, text) => text),
+    rows: fittedReport(details, { columns: 100, rows: Infinity }, unpainted),
     marked: focus?.n,
     flight: flightOf(details, traces),
     findFalseClaims() {

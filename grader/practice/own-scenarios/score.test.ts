@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Painter } from '../../run/report/terminal.ts';
+import { unpainted } from '../../run/report/terminal.ts';
 import type { Rejection, TestedSubject } from './run-tests.ts';
 import { isComplete, scoreLines, testRunLines } from './score.ts';
 import type { TestSubject } from './test-subjects.ts';
@@ -40,8 +40,7 @@ describe('the lines of a test run', () => {
     const setAside = [{ id: 'T.3', name: 'third', text: 'throws Error: up', raft: 'r1' }];
     const scenarios = [T1, T2, { id: 'T.3', name: 'third' }];
     const run = { scenarios, setAside, rafts };
-    const plain: Painter = (_style, text) => text;
-    const lines = [...testRunLines(run, plain), ...scoreLines(run, plain)];
+    const lines = [...testRunLines(run, unpainted), ...scoreLines(run, unpainted)];
     expect(lines).toEqual([
       'REJECTED     correct r1, by T.2',
       '             T.2 seed 3: wrong: a-rule: seen',

@@ -1,8 +1,8 @@
 /** The messages between a test run and its worker processes. A worker runs a student's file, so its messages are validated. */
 
 import * as v from 'valibot';
+import { visible } from '../../base/text/visible.ts';
 import type { PrivateScript } from '../../run/private-script.ts';
-import { visible } from '../../run/report/visible.ts';
 import { VERDICTS } from '../../run/verdict.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
 

@@ -2,11 +2,12 @@
  * Plays more seeds of the labs that have passed. A Raft can pass its usual seeds by luck, and then lose points in the
  * instructor's grading, which uses other seeds. A seed that reveals such a failure is called unlucky.
  */
+
+import { counted } from '../../base/text/words.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { playJobs } from '../../grade/scenario-jobs.ts';
 import { kindOf, type Lab } from '../../run/lab.ts';
 import { harmlessRulesOf } from '../../run/points.ts';
-import { counted } from '../../run/report/words.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { earnsPoints } from '../../run/verdict.ts';
 import { doneLabs, gradesOf, type LabResults, type SeedProgress } from './results.ts';

@@ -4,14 +4,14 @@
  */
 
 import { labs as allLabs } from '../../../labs/index.ts';
+import { plainly } from '../../base/text/visible.ts';
+import { counted } from '../../base/text/words.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import { applyBasis } from '../../run/basis.ts';
 import { hasFeature, kindOf, type Lab, supports } from '../../run/lab.ts';
 import { earnedBy, gradeLab, type LabGrade, type ScenarioGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
-import { plainly } from '../../run/report/visible.ts';
-import { counted } from '../../run/report/words.ts';
 import { type PathStep, pathOf } from './path.ts';
 
 /** The maximum number of scenarios that a line names. */

@@ -6,8 +6,8 @@ import * as rules2C from '../../../labs/2C/rules.ts';
 import * as rules2D from '../../../labs/2D/rules.ts';
 import * as rules2E from '../../../labs/2E/rules.ts';
 import { labs } from '../../../labs/index.ts';
-import { linearizability } from '../../../labs/linearizable.ts';
-import * as sharedRules from '../../../labs/rules.ts';
+import * as sharedRules from '../../../labs/shared/raft/rules.ts';
+import { linearizability } from '../../../labs/shared/store/linearizable.ts';
 import { keepsATimer } from '../../checkers/properties/keeps-a-timer.ts';
 import { type Rule, withHarmlessParts } from '../../checkers/property.ts';
 

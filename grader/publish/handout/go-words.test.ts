@@ -56,7 +56,7 @@ const SOURCES = {
   'grader/run/search': false,
   'grader/run/world': false,
   'labs/puppet': false,
-  'labs/service-': true,
+  'labs/shared/service': true,
   'grader/service/properties': true,
   'grader/service/report': true,
   'grader/service/world': true,

@@ -5,8 +5,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRecord } from '../../base/objects.ts';
 import { JsonError, readJson } from '../../base/saved-json.ts';
+import { counted } from '../../base/text/words.ts';
 import { type FileMap, removeFiles, writeFiles } from '../../output/folder.ts';
-import { counted } from '../../run/report/words.ts';
 import { jsonText, zipped } from './files.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** A link to a recorded run. The site's script opens the run in a dialog. */
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 
 export interface RunLinkProps {
   /** The URL, relative to the current page. */

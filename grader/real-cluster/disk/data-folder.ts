@@ -9,7 +9,7 @@
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { FolderBusy, type FolderLock, isClaim, lockFolder } from '../../base/folder-lock.ts';
-import { visible } from '../../run/report/visible.ts';
+import { visible } from '../../base/text/visible.ts';
 import { listFolderSync } from '../../sandbox/files/list-folder.ts';
 import { isPlain } from '../../sim/json.ts';
 import { CLIENTS_FILE } from '../named-clients.ts';

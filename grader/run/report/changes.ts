@@ -2,11 +2,12 @@
 
 import type { Json, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { isRecord } from '../../base/objects.ts';
+import { counted } from '../../base/text/words.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
 import { entriesBetween, firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { counted, entriesText, jsonText, payloadText, snapshotText, spanText } from './words.ts';
+import { entriesText, jsonText, payloadText, snapshotText, spanText } from './words.ts';
 import { messagesIn } from './writes.ts';
 
 /** The order of the contract's fields in a report. A submission's own fields follow. */

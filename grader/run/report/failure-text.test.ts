@@ -5,6 +5,7 @@ import { type RunBlock, sentence } from './blocks.ts';
 import { failureText, headlineOf, inFull, reportParts } from './failure-text.ts';
 import { fittedReport } from './fitted-report.ts';
 import { plainText } from './plain-text.ts';
+import { unpainted } from './terminal.ts';
 
 const rule = { id: 'a-rule', sentence: 'Vote once.', paper: '§5.2', caps: true, reason: 'Why.' };
 const run = { ...resultWithoutRun({ scenario: '2A.1', seed: 1 }, 'wrong', 's1 voted twice'), rule };
@@ -84,7 +85,7 @@ it.each(['restart on s1 threw', 'raft.ts has no export', 'clientRequest on s1 th
 
 it('a terminal of any height has the mistake, the place and the faulty step', () => {
   for (let rows = 3; rows < 20; rows++) {
-    const lines = fittedReport(failure, { columns: 40, rows }, (_, text) => text);
+    const lines = fittedReport(failure, { columns: 40, rows }, unpainted);
     expect(lines.length).toBeLessThanOrEqual(rows);
     expect(lines).toEqual(
       expect.arrayContaining([
@@ -100,7 +101,7 @@ it('a low terminal cuts the quoted code before the verdict on a stall', () => {
   const stall = resultWithoutRun(run, 'no progress', 'expected a leader');
   const quote = [{ line: 1, code: 'return vote;', values: 'vote = true' }];
   const stalled = { ...failure, ...withCause, run: stall, focus: { ...withCause.focus, quote } };
-  const lines = fittedReport(stalled, { columns: 40, rows: 6 }, (_, text) => text);
+  const lines = fittedReport(stalled, { columns: 40, rows: 6 }, unpainted);
   expect(lines.slice(1)).toEqual([
     cause,
     look,

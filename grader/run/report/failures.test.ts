@@ -3,7 +3,7 @@ import { sample, unloaded } from '../../class/formats/samples.test-helper.ts';
 import type { ScenarioGrade } from '../points.ts';
 import { resultWithoutRun } from '../verdict.ts';
 import { distinct, failuresOf } from './failures.ts';
-import { failureReport } from './terminal.ts';
+import { failureReport, unpainted } from './terminal.ts';
 
 const scenarios = sample().labs.flatMap((lab) => lab.scenarios);
 const ids = (all: readonly ScenarioGrade[]): readonly string[] =>
@@ -29,7 +29,7 @@ it('shows the run that broke a rule, and names the seeds of the others', () => {
   expect(failure?.result).toMatchObject({ verdict: 'wrong', seed: 2, rule: { id: 'one-vote' } });
   if (failure === undefined) return;
   const { scenario, result: run } = failure;
-  expect(failureReport({ scenario, run, replay: 'x' }, (_, text) => text).slice(4, 6)).toEqual([
+  expect(failureReport({ scenario, run, replay: 'x' }, unpainted).slice(4, 6)).toEqual([
     '  Seed 2 failed after 0.000 s of virtual time, in restart on s1.',
     '  Passed with 1 of 4 seeds; failed with 1, 2, 3. Run it again:',
   ]);

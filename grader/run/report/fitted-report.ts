@@ -7,12 +7,12 @@
  */
 
 import { sum } from '../../base/sum.ts';
+import { firstRows, folded, type TerminalSize, widthOf } from '../../base/text/columns.ts';
+import { plainly } from '../../base/text/visible.ts';
 import { FAULTY_MARK, linesOf, MARGIN, type ReportLine } from './block-lines.ts';
 import { isFaultyStep, type ReportBlock, sentence } from './blocks.ts';
-import { firstRows, folded, type TerminalSize, widthOf } from './columns.ts';
 import { BLANK_LINE, type FailureDetails, reportParts } from './failure-text.ts';
 import { failureHeading, type Painter } from './terminal.ts';
-import { plainly } from './visible.ts';
 
 /** A line of the report, broken into rows. */
 interface FoldedLine extends ReportLine {

@@ -1,5 +1,5 @@
 /** Renders blocks as plain text, for files, pipes and course platforms. */
-import { wrapWords } from '../../base/wrap.ts';
+import { wrapWords } from '../../base/text/wrap.ts';
 import { headOf, INDENT, linesOf, MARGIN, markOf, type ReportLine, styled } from './block-lines.ts';
 import type { ReportBlock } from './blocks.ts';
 

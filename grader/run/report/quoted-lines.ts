@@ -4,8 +4,8 @@
  *     12 │ if (votes.length > half) {
  *        │   votes.length = 2; half = 2.5
  */
-import { clipped } from './columns.ts';
-import { visible } from './visible.ts';
+import { clipped } from '../../base/text/columns.ts';
+import { visible } from '../../base/text/visible.ts';
 
 export interface QuotedLine {
   readonly line: number;
@@ -43,7 +43,7 @@ function indentOf(line: string): number {
 
 export function quotedLine(line: number, code: readonly string[], values = ''): QuotedLine {
   const cut = (text: string, width: number): string =>
-    printable(text.trim().replaceAll('\t', ' '), width);
+    asOneRow(text.trim().replaceAll('\t', ' '), width);
   return {
     line,
     code: cut(code.filter(Boolean).join(' '), CODE_WIDTH),
@@ -52,7 +52,7 @@ export function quotedLine(line: number, code: readonly string[], values = ''): 
 }
 
 /** A text of the submission as one row of at most this width. Its tabs stay. */
-export function printable(text: string, columns: number): string {
+export function asOneRow(text: string, columns: number): string {
   // Accents such as U+0301 take no column, so the number of characters needs a limit too.
   const parts = text.slice(0, 2 * columns).split('\t');
   return clipped(parts.map((part) => visible(part.replace(/\s/g, ' '))).join('\t'), columns);

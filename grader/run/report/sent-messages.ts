@@ -1,7 +1,7 @@
 /** Counts what the submission has sent in a run, for the line under a scenario that has passed. */
 import { sum } from '../../base/sum.ts';
+import { counted } from '../../base/text/words.ts';
 import { sizeOf } from '../../trace/json.ts';
-import { counted } from './words.ts';
 
 export interface SentTotals {
   readonly messages: number;

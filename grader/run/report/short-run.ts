@@ -4,6 +4,8 @@
  * Such a run follows a schedule: a list of steps without times. So its events are "untimed". If it shows a stall, a
  * timed part follows, in which the servers get time to make progress.
  */
+
+import { counted } from '../../base/text/words.ts';
 import { durability } from '../../checkers/properties/durability.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
@@ -17,7 +19,6 @@ import { describeLastSteps } from './last-steps.ts';
 import { eventBlock, eventWords, lastSteps, skippedBlocks } from './story.ts';
 import type { RunEvents } from './timers.ts';
 import { unpersistedChange } from './unpersisted.ts';
-import { counted } from './words.ts';
 import { earlierStepOf } from './writes.ts';
 
 /**

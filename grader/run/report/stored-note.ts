@@ -1,6 +1,7 @@
 /** Shows the note that a stored grade can have. */
+
+import { plainly } from '../../base/text/visible.ts';
 import type { ScenarioGrade } from '../points.ts';
-import { plainly } from './visible.ts';
 
 /**
  * Returns the first note about a broken safety rule, or else the first of all. Its command is a line of its own, so

@@ -8,26 +8,16 @@ import type {
   PersistentState,
   Snapshot,
 } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { showVoters } from '../../checkers/entry.ts';
 import { hasName } from '../../checkers/extensions/bodies.ts';
 import { firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
-import { withCommas } from '../with-commas.ts';
 import { writeIn } from './writes.ts';
 
 const JSON_LENGTH_MAX = 40;
 /** Entries of more terms become one range. */
 const TERMS_LISTED_MAX = 5;
-
-/** `1 run`, `1,200 runs` */
-export function counted(count: number, noun: string): string {
-  return `${withCommas(count)} ${noun}${count === 1 ? '' : 's'}`;
-}
-
-export function capitalized(text: string): string {
-  return text.slice(0, 1).toUpperCase() + text.slice(1);
-}
 
 /** The fields of a message without its type, sender and receiver: `term 3, prev 4 of term 2, no entries, commit 4`. */
 export function messageText(message: Message): string {

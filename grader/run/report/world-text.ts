@@ -4,9 +4,10 @@
  * The text of such an event is part of the hash of its run, so the simulator cannot reword it. Reports and pictures
  * show the wording of this file instead.
  */
+
+import { counted } from '../../base/text/words.ts';
 import type { Weather, WorldEvent } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { counted } from './words.ts';
 
 export function worldText({ text, change }: WorldEvent): string {
   switch (change?.type) {

@@ -21,6 +21,7 @@ import type {
   ServerState,
   TimerName,
 } from '../../../skeleton/contract/index.ts';
+import { withCommas } from '../../base/text/with-commas.ts';
 import { mayStand } from '../../checkers/extensions/joint.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Cluster } from '../../sim/cluster.ts';
@@ -34,7 +35,6 @@ import { unconvinced, votersOf } from '../../trace/voters.ts';
 import { controlOf } from '../network-control.ts';
 import type { Healing, OneWayLink } from '../schedule.ts';
 import { RunEnded } from '../verdict.ts';
-import { withCommas } from '../with-commas.ts';
 import { Goal, leaderAmong } from './goal.ts';
 import { OngoingFaults, SLOWDOWN } from './ongoing-faults.ts';
 

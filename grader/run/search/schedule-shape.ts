@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { Json, Message } from '../../../skeleton/contract/index.ts';
 import { isRecord } from '../../base/objects.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 
 /** The newest version of the format. */
 export const SCHEDULE_VERSION = 6;

@@ -4,9 +4,9 @@
  * world.
  */
 
+import { counted } from '../../base/text/words.ts';
 import { requestTo } from '../../trace/administrator.ts';
 import type { Feature } from '../lab.ts';
-import { counted } from '../report/words.ts';
 import { ExhaustiveSearch, type SmallWorld } from './exhaustive.ts';
 import type { BugSearchOptions, Search } from './search.ts';
 import { type FailedSchedule, shrink } from './shrink.ts';

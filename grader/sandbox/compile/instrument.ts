@@ -27,8 +27,8 @@ import {
   type Statement,
 } from 'acorn';
 import { simple } from 'acorn-walk';
+import { withCommas } from '../../base/text/with-commas.ts';
 import type { CallLimits } from '../../run/subject.ts';
-import { withCommas } from '../../run/with-commas.ts';
 import { COPY_COST_MAX, COSTS, copiesIn, FREE_COPIES } from './copy-costs.ts';
 import type { Insertion, Patch } from './insertions.ts';
 import { escapePatches } from './rejected-text.ts';

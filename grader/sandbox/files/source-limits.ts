@@ -1,5 +1,5 @@
 /** The limits on the code of a submission. */
-import { withCommas } from '../../run/with-commas.ts';
+import { withCommas } from '../../base/text/with-commas.ts';
 
 /** The maximum size of a source file, in bytes. The whole reference is smaller. */
 export const FILE_MAX = 128 * 1024;

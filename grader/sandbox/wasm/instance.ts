@@ -5,7 +5,7 @@
  * A call is one line of JSON. We call the module's `step`. The module fetches the line with the import `input`, and
  * hands over its reply with `output`. See `docs/look-up/wasm-protocol.md`.
  */
-import { TERMINAL_ESCAPE } from '../../run/report/visible.ts';
+import { TERMINAL_ESCAPE } from '../../base/text/visible.ts';
 import { Abort, abortOf, protocolViolation } from './abort.ts';
 import { byteLength, WasmMemory } from './memory.ts';
 import {

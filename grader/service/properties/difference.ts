@@ -1,5 +1,5 @@
 /** The first place in which two JSON values differ. The order of an object's fields does not matter. */
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { showValue } from '../../checkers/entry.ts';
 import { pairsIn } from '../report/json-words.ts';
 

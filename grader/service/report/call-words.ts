@@ -1,7 +1,7 @@
 /** The calls of clients, and short texts for them. */
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import type { TimedOperation } from '../../checkers/history.ts';
 import { nameOf } from '../../trace/server-name.ts';
 

@@ -6,14 +6,14 @@
  * on moments, which are events with their context (`moments.ts`). A stall is a call that never returns.
  */
 
+import { clipped } from '../../base/text/columns.ts';
+import { counted } from '../../base/text/words.ts';
 import { indented, type RunBlock, type StepBlock, sentence } from '../../run/report/blocks.ts';
-import { clipped } from '../../run/report/columns.ts';
 import { type ConsoleLines, linesUnder } from '../../run/report/console-lines.ts';
 import { eventsNamedIn, keyStepBlocks, type ReportedStep } from '../../run/report/key-steps.ts';
 import { joinShort } from '../../run/report/plain-text.ts';
 import type { KeyStepOptions } from '../../run/report/raft-steps.ts';
 import { SERVERS_HEADING } from '../../run/report/server-table.ts';
-import { counted } from '../../run/report/words.ts';
 import { sameJson } from '../../trace/json.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServiceRecording } from '../event.ts';

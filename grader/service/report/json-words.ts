@@ -2,7 +2,7 @@
 
 import type { Operation } from '../../../skeleton/contract/service.ts';
 import { isObject, isRecord } from '../../base/objects.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { sameJson } from '../../trace/json.ts';
 import { operationText, valueText } from './call-words.ts';
 

@@ -4,7 +4,7 @@
  * Such a run ends with seconds of retries that all look alike. This file marks those repetitions, so that a report can
  * leave them out, and finds the step at which a retry gets stuck. A moment is an event with its context.
  */
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { RecordedCall } from './calls.ts';
 import { packetOf, type ServiceMoment } from './moments.ts';

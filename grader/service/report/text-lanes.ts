@@ -8,9 +8,9 @@
  * ```
  */
 
+import { widthOf } from '../../base/text/columns.ts';
+import { counted } from '../../base/text/words.ts';
 import { type RunBlock, sentence } from '../../run/report/blocks.ts';
-import { widthOf } from '../../run/report/columns.ts';
-import { counted } from '../../run/report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { type ClientCall, operationText, valueText } from './call-words.ts';
 

@@ -3,9 +3,9 @@
  * this packet". It causes events, such as handler calls. Each event is judged as it happens.
  */
 
+import { withCommas } from '../../base/text/with-commas.ts';
 import type { Excuse } from '../../checkers/property.ts';
 import { runAs } from '../../run/past-failures.ts';
-import { withCommas } from '../../run/with-commas.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
 import type { ServiceEvent } from '../event.ts';
 import { ServiceJudge } from '../properties/index.ts';

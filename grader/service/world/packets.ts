@@ -4,7 +4,7 @@
  */
 
 import type { Packet } from '../../../skeleton/contract/service.ts';
-import { withCommas } from '../../run/with-commas.ts';
+import { withCommas } from '../../base/text/with-commas.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { PacketLostEvent } from '../event.ts';

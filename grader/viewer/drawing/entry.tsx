@@ -1,7 +1,7 @@
 /** Draws one index of a server's log as a table cell: an entry, a sign for the snapshot, or an empty cell. */
 
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { payloadText } from '../../run/report/words.ts';
 import { entryAt, snapshotIndex, termAt } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';

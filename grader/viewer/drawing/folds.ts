@@ -5,8 +5,9 @@
  *
  * Events are compared by their shape: the kind of step, without terms, indexes and times.
  */
+
+import { counted } from '../../base/text/words.ts';
 import { shapeOf, shapeOfAny } from '../../run/report/cycle.ts';
-import { counted } from '../../run/report/words.ts';
 import type { RunMoment } from './picture.ts';
 
 /** Consecutive events that share one column until the user opens them. That column belongs to the last event. */

@@ -8,7 +8,7 @@
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { hasName } from '../../checkers/extensions/bodies.ts';
 import { worldText } from '../../run/report/world-text.ts';
 import { newlyHeld, writeAfter, writeIn } from '../../run/report/writes.ts';

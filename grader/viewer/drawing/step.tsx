@@ -1,8 +1,9 @@
 /** One event in words, with all fields of its message. */
 
 import type { Message } from '../../../skeleton/contract/index.ts';
+import { counted } from '../../base/text/words.ts';
 import { eventWords } from '../../run/report/story.ts';
-import { counted, jsonText, messageName } from '../../run/report/words.ts';
+import { jsonText, messageName } from '../../run/report/words.ts';
 import { isCrash, writeIn } from '../../run/report/writes.ts';
 import { type Fold, foldRange, foldWords } from './folds.ts';
 import { type FailedMoment, messageOf } from './picture.ts';

@@ -1,6 +1,6 @@
 /** Records what each step of the playground causes, and finds the first step at which two Rafts behave differently. */
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 import { type ScheduleStep, serverOf } from '../../run/schedule.ts';
 import type { Player } from '../../run/search/player.ts';
 import type { StateSummary, StepOutcome, TimedStep } from '../../run/timed-schedule.ts';

@@ -5,7 +5,7 @@
 import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { capitalized } from '../../run/report/words.ts';
+import { capitalized } from '../../base/text/words.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { Cited } from '../paper.tsx';
 import { EventCode, type EventCodeProps } from './event-code.tsx';

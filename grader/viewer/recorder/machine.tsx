@@ -1,5 +1,5 @@
 /** The state machine of a server, in the table of the servers. */
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import type { RingServer } from '../ring/cluster-at.ts';
 import { commandText } from '../ring/texts.ts';
 

@@ -2,7 +2,7 @@
  * Draws the client beside the ring of servers: a small computer that shows its newest command, and what became of it.
  * The request and its answer fly between the client and the server.
  */
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { RingContext } from './context.ts';
 import { menuOwner } from './menu-content.ts';

@@ -1,6 +1,6 @@
 /** The logs of all servers side by side, each with its state machine and its disk. */
 import { useMemo } from 'preact/hooks';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { payloadText, spanText } from '../../run/report/words.ts';
 import { entryAt, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
 import { partsOf } from '../../trace/voters.ts';

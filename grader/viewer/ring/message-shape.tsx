@@ -1,6 +1,6 @@
 /** The look of a message. Requests are filled, replies are hollow, and entries look as they do in a log. */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { isAdminRequest } from '../../trace/administrator.ts';
 import { arrowLabel } from '../drawing/labels.ts';
 import { termColour } from '../drawing/terms.ts';

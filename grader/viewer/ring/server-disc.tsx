@@ -1,7 +1,7 @@
 /** A server in the ring: a disc in the colour of its term, with its timer around it and its role beside it. */
 
 import type { ServerState } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { configurationAt, majority } from '../../checkers/servers.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import { lastIndex } from '../../trace/log.ts';

@@ -9,7 +9,7 @@ import type {
   PersistentState,
   ServerId,
 } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { majority } from '../../checkers/servers.ts';
 import { logText } from '../../run/report/words.ts';
 import { heldBy, writeIn } from '../../run/report/writes.ts';

@@ -1,7 +1,7 @@
 /** The short labels in the picture of a run of lab 3: under events, at arrows, and in the boxes of calls. */
 
 import { isRecord } from '../../base/objects.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { operationText, valueText } from '../../service/report/call-words.ts';
 import type { RecordedCall } from '../../service/report/calls.ts';
 import type { ReplyCause } from '../../service/report/cause.ts';

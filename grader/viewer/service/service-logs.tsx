@@ -1,6 +1,6 @@
 /** The servers and their logs after the current step, as a table. */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { operationText } from '../../service/report/call-words.ts';
 import { dataText, operationsIn } from '../../service/report/json-words.ts';
 import { entryText } from '../../service/report/moment-words.ts';

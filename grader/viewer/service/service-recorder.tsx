@@ -2,7 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import { useMemo, useRef } from 'preact/hooks';
-import { counted } from '../../run/report/words.ts';
+import { counted } from '../../base/text/words.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { parseIndex } from '../address.ts';
 import { useAddress } from '../addressed-view.ts';

@@ -1,5 +1,5 @@
 /** The current step in words, with its whole input and the whole state after it. */
-import { shortened } from '../../base/shortened.ts';
+import { shortened } from '../../base/text/shortened.ts';
 import { wordsOf } from '../../service/report/moment-words.ts';
 import type { ServiceCursor } from './service-cursor.ts';
 

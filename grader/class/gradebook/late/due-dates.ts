@@ -1,9 +1,10 @@
 /** The due date of each lab, and that of each student after an extension. */
+
+import { counted } from '../../../base/text/words.ts';
 import type { Course, WrittenExtension } from '../../../grade/course/course.ts';
 import { DAY_MS, offsetIn } from '../../../grade/course/zones.ts';
-import { counted } from '../../../run/report/words.ts';
 import { ClassError } from '../../class-error.ts';
-import { printable } from '../../intake/unreadable.ts';
+import { shownName } from '../../intake/unreadable.ts';
 import { clockOf, hasClock, readDue, zoneOf } from '../../times.ts';
 import { minuteOf } from '../../uploads/uploads.ts';
 import type { AccountStep } from '../account.ts';
@@ -66,7 +67,7 @@ function parseDueDate(text: string): DueDate {
   const [time, zone = 'Z'] = [readDue(text), zoneOf(text)];
   if (hasClock(text)) return { text, time, zone, deadline: deadlineAt(time, zone) };
   throw new ClassError(
-    `the due date "${printable(text)}" has no time of day; write it like "2026-11-30 23:59 Europe/Berlin"`,
+    `the due date "${shownName(text)}" has no time of day; write it like "2026-11-30 23:59 Europe/Berlin"`,
   );
 }
 
@@ -115,7 +116,7 @@ export function readExtensions(
   for (const [name, days] of entries) {
     for (const student of requireNamed(find, { id: name, person: {} }, sourceOf(name))) {
       if (granted.has(student))
-        throw new ClassError(`${sourceOf(name)}: ${printable(name)} has two extensions; keep one`);
+        throw new ClassError(`${sourceOf(name)}: ${shownName(name)} has two extensions; keep one`);
       granted.set(student, [name, days]);
     }
   }

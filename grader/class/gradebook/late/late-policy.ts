@@ -4,14 +4,14 @@ import { parse, type ValueNode } from '@humanwhocodes/momoa';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { decodeText } from '../../../base/decode.ts';
 import { type FileContent, JsonError, readJson } from '../../../base/saved-json.ts';
+import { visible } from '../../../base/text/visible.ts';
+import { counted } from '../../../base/text/words.ts';
 import type { CourseLatePolicy } from '../../../grade/course/course.ts';
 import { EXTENSION_DATE } from '../../../grade/course/read-late.ts';
 import { DAY_MS } from '../../../grade/course/zones.ts';
-import { visible } from '../../../run/report/visible.ts';
-import { counted } from '../../../run/report/words.ts';
 import { OWN_SCHEMA } from '../../../trace/schemas.ts';
 import { ClassError } from '../../class-error.ts';
-import { printable } from '../../intake/unreadable.ts';
+import { shownName } from '../../intake/unreadable.ts';
 import type { Deadline } from './deadline.ts';
 
 const DAYS = { type: 'number', minimum: 0 } as const;
@@ -91,7 +91,7 @@ export function readPolicy(
       const key = name.type === 'String' ? name.value : name.name;
       const place = `${file}:${loc.start.line}`;
       if (seen.has(key))
-        throw new ClassError(`${place}: "${printable(key)}" appears twice; keep one`);
+        throw new ClassError(`${place}: "${shownName(key)}" appears twice; keep one`);
       seen.add(key);
       // The keys directly in `extensions` are students. All other nested keys are labs.
       if (path.join() === 'extensions') places.set(key, place);

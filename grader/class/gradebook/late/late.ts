@@ -4,8 +4,9 @@
  * The time of an upload can be uncertain (`upload-time.ts`). So the penalty is computed for the fewest and for the most
  * late days that the upload can have. If the points are the same, they count. Otherwise the lab gets a doubt.
  */
+
+import { counted } from '../../../base/text/words.ts';
 import { lateLoss } from '../../../run/report/losses.ts';
-import { counted } from '../../../run/report/words.ts';
 import type { AccountStep, LabAccount } from '../account.ts';
 import { type Doubt, isDoubt, regradeCommand, STILL_OPEN } from '../doubt.ts';
 import { type StudentWork, uploadOf } from '../students.ts';

@@ -7,7 +7,7 @@
 import { DAY_MS } from '../../../grade/course/zones.ts';
 import { ClassError } from '../../class-error.ts';
 import type { StoredSubmission } from '../../directory.ts';
-import { printable } from '../../intake/unreadable.ts';
+import { shownName } from '../../intake/unreadable.ts';
 import { clockOf, readTime, zoneOf } from '../../times.ts';
 import { listedFor, minuteOf, uploadAt } from '../../uploads/uploads.ts';
 import { type Doubt, regradeCommand } from '../doubt.ts';
@@ -252,6 +252,6 @@ function refuseFarTime({ text, source, time }: StatedTime, due: DueDate, ownDue:
   if (due.time - distanceMax <= time && time <= ownDue + distanceMax) return;
   const days = Math.round((time - due.time) / DAY_MS);
   throw new ClassError(
-    `${source}: the time "${printable(text)}" is ${Math.abs(days)} days ${days < 0 ? 'before' : 'after'} the due date ${due.text}; correct the list of times or the due date`,
+    `${source}: the time "${shownName(text)}" is ${Math.abs(days)} days ${days < 0 ? 'before' : 'after'} the due date ${due.text}; correct the list of times or the due date`,
   );
 }

@@ -8,6 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
+import { plainly } from '../../../base/text/visible.ts';
 import { goLibrary } from '../../../grade/go/library.ts';
 import { findGo } from '../../../grade/go/toolchain.ts';
 import { temporaryFolder } from '../../../grade/process/cleanup.ts';
@@ -21,7 +22,6 @@ import {
 } from '../../../publish/handout/go-launch.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { shellWord } from '../../../run/report/replay-hint.ts';
-import { plainly } from '../../../run/report/visible.ts';
 import type { ServiceRecording } from '../../../service/event.ts';
 import type { ServiceSubject } from '../../../service/subject.ts';
 import { quietly } from '../../../worker/console.ts';

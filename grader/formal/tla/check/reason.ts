@@ -1,5 +1,5 @@
 /** Finds the part of a property that is false: the conjunct, and the values for which a quantifier fails. */
-import { shortened } from '../../../base/shortened.ts';
+import { shortened } from '../../../base/text/shortened.ts';
 import { type Place, SpecError, ValueError } from '../error.ts';
 import type { Compiler, Env } from '../semantics/code.ts';
 import { compileLoops, writeLoops } from '../semantics/loops.ts';

@@ -2,7 +2,7 @@
  * Finds the parts of a model that a check did not exercise: expressions that were never evaluated, and conditions with
  * the same result every time.
  */
-import { shortened } from '../../../base/shortened.ts';
+import { shortened } from '../../../base/text/shortened.ts';
 import type { Place } from '../error.ts';
 import type { Reach, Tally } from '../semantics/reach.ts';
 import type { Expr, Module, Unit } from '../syntax/ast.ts';

@@ -1,5 +1,5 @@
 /** Prints values in TLA+ syntax. */
-import { shortened } from '../../../base/shortened.ts';
+import { shortened } from '../../../base/text/shortened.ts';
 import { inOrder } from './order.ts';
 import { FiniteSet, type Func, LazySet, ModelValue, type Result, Text } from './value.ts';
 

@@ -1,7 +1,7 @@
 /** Reads a chapter of the reference from its file: the introduction, and each declaration with its comment. */
 import { basename } from 'node:path';
 import ts from 'typescript';
-import { capitalized } from '../../../run/report/words.ts';
+import { capitalized } from '../../../base/text/words.ts';
 
 /** A file of the reference. */
 export interface Chapter {

@@ -1,7 +1,7 @@
 /** The links below the definitions of `Raft.tla` and `Weakenings.tla`. */
 import { basename } from 'node:path';
+import { capitalized } from '../../../base/text/words.ts';
 import type { Weakening } from '../../../formal/tla/tlc/models.ts';
-import { capitalized } from '../../../run/report/words.ts';
 import type { Chapter } from '../chapters/source.ts';
 import { namedDefinitions } from './action-links.tsx';
 import type { DefinitionLink } from './module-page.tsx';

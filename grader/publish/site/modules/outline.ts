@@ -1,5 +1,5 @@
 /** Splits the text of a TLA+ module into sections, and each section into comments and code. */
-import { capitalized } from '../../../run/report/words.ts';
+import { capitalized } from '../../../base/text/words.ts';
 
 export interface Outline {
   /** The part before the first title. */

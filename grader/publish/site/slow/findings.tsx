@@ -1,8 +1,8 @@
 /** The text about the runs of a mistake, with links to them. It is a part of a page one folder below the site's root. */
 
+import { capitalized } from '../../../base/text/words.ts';
 import type { Weakening } from '../../../formal/tla/tlc/models.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
-import { capitalized } from '../../../run/report/words.ts';
 import type { RunEnding } from '../../../trace/event.ts';
 import { RunLink } from '../run-link.tsx';
 

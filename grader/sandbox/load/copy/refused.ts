@@ -6,7 +6,7 @@
  */
 
 import { types } from 'node:util';
-import { withCommas } from '../../../run/with-commas.ts';
+import { withCommas } from '../../../base/text/with-commas.ts';
 import { Refused } from './refused-error.ts';
 
 /** The maximum depth of data. Deeper data counts as a cycle. */

@@ -1,5 +1,5 @@
 /** The bar that stays in view below the board: the held message, the last effect or a hint, and the tools. */
-import { counted } from '../../../run/report/words.ts';
+import { counted } from '../../../base/text/words.ts';
 import { describeEffects } from '../effects.ts';
 import type { PuzzleHint } from '../hints.ts';
 import { explainNextMove } from '../tutorial.ts';

@@ -1,5 +1,5 @@
 /** The end of a puzzle: the choice of a reason why its change is safe, and the lesson. */
-import { counted } from '../../../run/report/words.ts';
+import { counted } from '../../../base/text/words.ts';
 import { Cited } from '../../paper.tsx';
 import { PUZZLES } from '../catalogue/index.ts';
 import { explainRun } from '../lesson.ts';

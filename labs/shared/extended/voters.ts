@@ -1,12 +1,12 @@
 /** The steps that scenarios of lab 2G share. `a` is the first leader, `b` and `c` vote, and `d` and `e` are new. */
-import type { World } from '../grader/index.ts';
-import type { Configuration } from '../skeleton/contract/extensions.ts';
-import type { Message, ServerId } from '../skeleton/contract/index.ts';
+import type { World } from '../../../grader/index.ts';
+import type { Configuration } from '../../../skeleton/contract/extensions.ts';
+import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
+import type { Tuple } from '../../clusters.ts';
+import type { ScenarioDefaults } from '../../scenarios.ts';
+import { comes } from '../../stage.ts';
+import { leaderAmong, show } from '../raft/changes.ts';
 import { administered, ask, mustReach, newest, real, settled } from './admin.ts';
-import { leaderAmong, show } from './changes.ts';
-import type { Tuple } from './clusters.ts';
-import type { ScenarioDefaults } from './scenarios.ts';
-import { comes } from './stage.ts';
 import { THREE_HEARTBEATS } from './steady.ts';
 
 /** Two of the longest election timeouts. A server without a leader has then tried to become one. */

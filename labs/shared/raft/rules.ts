@@ -1,5 +1,5 @@
 /** The rules that the scenarios of several labs check themselves. */
-import { HARMLESS, type Rule } from '../grader/index.ts';
+import { HARMLESS, type Rule } from '../../../grader/index.ts';
 
 export const heartbeatsAreRegular: Rule = {
   id: 'heartbeats-are-regular',

@@ -4,11 +4,11 @@
  * A short run cannot tell a slow leak from a table that is cleaned up late. So growth is never a failure: it only makes
  * a scenario go on, until the state stops growing or exceeds the limit of the handout.
  */
-import { BOUNDED, type ServiceWorld } from '../grader/service/index.ts';
-import type { Operation } from '../skeleton/contract/service.ts';
-import { take } from './clusters.ts';
-import { LIMITS, serviceCluster } from './service-scenarios.ts';
-import { type Caller, get, MOMENT_MS, put, type ServiceStage } from './service-stage.ts';
+import { BOUNDED, type ServiceWorld } from '../../../grader/service/index.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import { take } from '../../clusters.ts';
+import { LIMITS, serviceCluster } from './scenarios.ts';
+import { type Caller, get, MOMENT_MS, put, type ServiceStage } from './stage.ts';
 
 /** The most characters in the JSON of a state whose store has a few short values. */
 export const STATE_MAX = 4_000;

@@ -1,8 +1,8 @@
 /** Scenarios of labs 2A to 2E, played on the export `extended`. A layer can break what the plain Raft does correctly. */
-import type { Scenario } from '../grader/index.ts';
-import { inTurns } from './clusters.ts';
-import { labs } from './index.ts';
-import { scenarios } from './scenarios.ts';
+import type { Scenario } from '../../../grader/index.ts';
+import { inTurns } from '../../clusters.ts';
+import { labs } from '../../index.ts';
+import { scenarios } from '../../scenarios.ts';
 
 /**
  * Returns a scenario of which each seed plays one earlier scenario.

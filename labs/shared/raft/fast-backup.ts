@@ -1,6 +1,6 @@
 /** The limits and steps with which labs 2C and 2D test fast backup (§5.3). */
-import type { World } from '../grader/index.ts';
-import type { ServerId } from '../skeleton/contract/index.ts';
+import type { World } from '../../../grader/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
 
 /** The number of entries after the index where the logs start to differ. */
 export const CONFLICTS = 120;

@@ -1,6 +1,6 @@
 /** The limit on retries, which two parts of lab 3 measure. */
-import { MESSAGE_BUDGET, type ServiceWorld } from '../grader/service/index.ts';
-import type { Caller } from './service-stage.ts';
+import { MESSAGE_BUDGET, type ServiceWorld } from '../../../grader/service/index.ts';
+import type { Caller } from './stage.ts';
 
 /** A client that asks three servers at once and pauses for 20 ms sends 150. */
 const PACKETS_PER_SECOND = 200;

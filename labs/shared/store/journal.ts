@@ -1,6 +1,6 @@
 /** The simplest service, for labs 2D and 2E. */
-import type { ServicePlan, StateMachine } from '../grader/index.ts';
-import type { Json } from '../skeleton/contract/index.ts';
+import type { ServicePlan, StateMachine } from '../../../grader/index.ts';
+import type { Json } from '../../../skeleton/contract/index.ts';
 
 /** Its state is the list of all commands, so that missing, repeated and reordered commands stay visible. */
 export const journal: StateMachine = {

@@ -1,9 +1,9 @@
 /** The steps that labs 2F and 2G share. Their limits come from the handouts, not from the reference's timers. */
-import { hasName, type World } from '../grader/index.ts';
-import type { Message, ServerId } from '../skeleton/contract/index.ts';
+import { hasName, type World } from '../../../grader/index.ts';
+import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
+import type { ScenarioDefaults } from '../../scenarios.ts';
+import { comes, DEADLINE } from '../../stage.ts';
 import { administered, ask, real } from './admin.ts';
-import type { ScenarioDefaults } from './scenarios.ts';
-import { comes, DEADLINE } from './stage.ts';
 import { healthyLeaderStays, leaderChecksQuorum, targetWins } from './steady-rules.ts';
 
 /** Three of the longest election timeouts: the rest of one round, a whole round, and one to spare. */

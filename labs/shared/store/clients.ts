@@ -8,10 +8,15 @@
  * Use: `const clients = new Clients(world, plan)`, then `clients.run(ms)` and `clients.expect(...)` instead of
  * `world.run` and `world.expect`. End with `clients.finish()` and `linearizable(world, clients.history)`.
  */
-import type { Proposal, Random, Operation as TimedOperation, World } from '../grader/index.ts';
-import type { Json, ServerId } from '../skeleton/contract/index.ts';
-import type { Operation } from '../skeleton/contract/service.ts';
-import { type KvResult, requestOf } from './kv.ts';
+import type {
+  Proposal,
+  Random,
+  Operation as TimedOperation,
+  World,
+} from '../../../grader/index.ts';
+import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import { type KvResult, requestOf } from '../../kv.ts';
 
 /** The number of clients and their behaviour. Times are in milliseconds. */
 export interface ClientsPlan {

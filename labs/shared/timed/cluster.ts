@@ -7,11 +7,11 @@ import {
   type Setup,
   type StateMachine,
   type World,
-} from '../../grader/index.ts';
-import type { ServerId } from '../../skeleton/contract/index.ts';
-import { newest } from '../admin.ts';
-import { latestConfig, leaderAmong } from '../changes.ts';
-import { anyCluster, cluster } from '../clusters.ts';
+} from '../../../grader/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { anyCluster, cluster } from '../../clusters.ts';
+import { newest } from '../extended/admin.ts';
+import { latestConfig, leaderAmong } from '../raft/changes.ts';
 
 /** The size of the first configuration of a cluster that can change. */
 export const FIRST_MEMBERS = 3;

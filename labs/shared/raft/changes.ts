@@ -7,9 +7,9 @@ import {
   type Proposal,
   snapshotIndex,
   type World,
-} from '../grader/index.ts';
-import type { Json, ServerId } from '../skeleton/contract/index.ts';
-import { comes } from './stage.ts';
+} from '../../../grader/index.ts';
+import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
+import { comes } from '../../stage.ts';
 
 /** How long the steps in this file keep retrying a change or a command, in milliseconds. */
 const PATIENCE_MS = 30_000;

@@ -1,5 +1,5 @@
 /** Fits plain text into the columns of a terminal. */
-import { type WrapLayout, wrapWords } from '../../base/wrap.ts';
+import { type WrapLayout, wrapWords } from './wrap.ts';
 
 export interface TerminalSize {
   readonly columns: number;

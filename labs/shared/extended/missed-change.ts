@@ -1,10 +1,10 @@
 /** The steps of the scenarios in which a bare majority needs a server that has missed a change of the configuration. */
-import type { World } from '../grader/index.ts';
-import type { ServerId } from '../skeleton/contract/index.ts';
+import type { World } from '../../../grader/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { inTurns } from '../../clusters.ts';
+import { comes } from '../../stage.ts';
+import { leaderAmong, mustApply } from '../raft/changes.ts';
 import { real } from './admin.ts';
-import { leaderAmong, mustApply } from './changes.ts';
-import { inTurns } from './clusters.ts';
-import { comes } from './stage.ts';
 import { askForTransfer, loseRequestsOf, mustTransfer, THREE_HEARTBEATS } from './steady.ts';
 
 /** Three cases of a scenario, each with four turns for its term. */

@@ -5,9 +5,14 @@
  * client that asks all servers, reads on followers. So it arranges a situation as well as it can, and demands nothing of
  * the way. The properties judge the replies, and only `Caller.does` and `heal` demand progress.
  */
-import type { LinkState, Operations, SentPacket, ServiceWorld } from '../grader/service/index.ts';
-import type { ServerId } from '../skeleton/contract/index.ts';
-import type { Operation } from '../skeleton/contract/service.ts';
+import type {
+  LinkState,
+  Operations,
+  SentPacket,
+  ServiceWorld,
+} from '../../../grader/service/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
 
 /** The time in which a call must end if its client reaches a majority, in milliseconds. */
 export const PROGRESS_MS = 10_000;

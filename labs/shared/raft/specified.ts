@@ -1,7 +1,7 @@
 /** Each lab has one scenario that is checked against the TLA+ specification. */
-import type { Scenario } from '../grader/index.ts';
-import { inTurns } from './clusters.ts';
-import { type ScenarioDefaults, scenarios } from './scenarios.ts';
+import type { Scenario } from '../../../grader/index.ts';
+import { inTurns } from '../../clusters.ts';
+import { type ScenarioDefaults, scenarios } from '../../scenarios.ts';
 
 /**
  * Returns a lab's `allowed-steps` scenario. Each seed replays one of the lab's other scenarios.

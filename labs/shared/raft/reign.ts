@@ -1,6 +1,6 @@
 /** Servers that agree on a leader. */
-import type { World } from '../grader/index.ts';
-import type { ServerId } from '../skeleton/contract/index.ts';
+import type { World } from '../../../grader/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
 
 /** The leader that some servers agree on, and its term. */
 export interface Reign {

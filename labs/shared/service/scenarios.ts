@@ -4,7 +4,7 @@
  * A play gets a `ServiceStage` whose cluster has a leader. After the play all faults end, every open call must end, and
  * a new client reads each key. So a play only arranges a situation, and the properties find what it has caused.
  */
-import type { Lab, Random } from '../grader/index.ts';
+import type { Lab, Random } from '../../../grader/index.ts';
 import {
   BOUNDED,
   MESSAGE_BUDGET,
@@ -16,10 +16,10 @@ import {
   type ServiceWorld,
   serviceProperties,
   serviceScenario,
-} from '../grader/service/index.ts';
-import type { ServiceLimits } from '../skeleton/contract/service.ts';
-import { anyCluster } from './clusters.ts';
-import { ServiceStage } from './service-stage.ts';
+} from '../../../grader/service/index.ts';
+import type { ServiceLimits } from '../../../skeleton/contract/service.ts';
+import { anyCluster } from '../../clusters.ts';
+import { ServiceStage } from './stage.ts';
 
 /** The values that most scenarios of a file have. */
 export type ServiceDefaults = Pick<ServiceScenario, 'kind' | 'points' | 'seeds'> &

@@ -4,14 +4,9 @@ import {
   type ServiceFeature,
   type ServiceScenario,
   serviceSearchOf,
-} from '../grader/service/index.ts';
-import {
-  LIMITS,
-  type ServiceDefaults,
-  serviceCluster,
-  serviceScenarios,
-} from './service-scenarios.ts';
-import { type Caller, put, type ServiceStage } from './service-stage.ts';
+} from '../../../grader/service/index.ts';
+import { LIMITS, type ServiceDefaults, serviceCluster, serviceScenarios } from './scenarios.ts';
+import { type Caller, put, type ServiceStage } from './stage.ts';
 
 /** The budget of the search for each seed, in handler calls. */
 const STEPS = { alone: 1_500, replicated: 3_000 };

@@ -2,12 +2,12 @@
  * The goals of the timed run. It has no rules of its own, so a broken timer is "no progress" and does not cap the points
  * of a lab.
  */
-import { nameOf, type Proposal } from '../../grader/index.ts';
-import type { ServerId } from '../../skeleton/contract/index.ts';
-import { leaderAmong, mustChange, show } from '../changes.ts';
-import { QUIET } from '../clusters.ts';
-import { agreement, settled } from '../reign.ts';
-import { ALL_HEARD, comes, DEADLINE } from '../stage.ts';
+import { nameOf, type Proposal } from '../../../grader/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { QUIET } from '../../clusters.ts';
+import { ALL_HEARD, comes, DEADLINE } from '../../stage.ts';
+import { leaderAmong, mustChange, show } from '../raft/changes.ts';
+import { agreement, settled } from '../raft/reign.ts';
 import { FIRST_MEMBERS, type TimedCluster } from './cluster.ts';
 
 /** The time between two checks for a result, in milliseconds. */

@@ -1,8 +1,8 @@
 /** The rule for the replies that clients get. */
-import { checkLinearizable, type Misfit, type Rule, type World } from '../grader/index.ts';
-import type { Operation } from '../skeleton/contract/service.ts';
+import { checkLinearizable, type Misfit, type Rule, type World } from '../../../grader/index.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import { storeModel } from '../../kv.ts';
 import type { KvCall } from './clients.ts';
-import { storeModel } from './kv.ts';
 
 /** Broken by replies that a single copy of the data could not give. */
 export const linearizability: Rule = {

@@ -1,12 +1,12 @@
 /** Scenario 3C.7 measures the module variables of a service in TypeScript. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { bundle } from '../grader/sandbox/compile/bundle.ts';
-import { loadService } from '../grader/sandbox/load/load-service.ts';
-import { ROOT } from '../grader/sandbox/root.ts';
-import { shard } from '../grader/testing/exam.test-helper.ts';
-import { playServiceRun, serviceScenarioIn } from '../grader/worker/play-service.ts';
-import { lab } from './3C/lab.ts';
+import { bundle } from '../../grader/sandbox/compile/bundle.ts';
+import { loadService } from '../../grader/sandbox/load/load-service.ts';
+import { ROOT } from '../../grader/sandbox/root.ts';
+import { shard } from '../../grader/testing/exam.test-helper.ts';
+import { playServiceRun, serviceScenarioIn } from '../../grader/worker/play-service.ts';
+import { lab } from './lab.ts';
 
 const RECEIVE =
   'export function receive(s: State, packet: Packet, env: ServiceEnvironment): ServerStep {';

@@ -1,10 +1,10 @@
 /** A run with an administrator counts majorities among its voters. */
 import { expect, test } from 'vitest';
-import { ADMINISTRATOR, type Setup, type World } from '../grader/index.ts';
-import { play } from '../grader/run/play.ts';
-import { loadSubmission } from '../grader/worker/local/load-submission.ts';
+import { ADMINISTRATOR, type Setup, type World } from '../../../grader/index.ts';
+import { play } from '../../../grader/run/play.ts';
+import { loadSubmission } from '../../../grader/worker/local/load-submission.ts';
+import { amongPuppets } from '../../stage.ts';
 import { administered, settled } from './admin.ts';
-import { amongPuppets } from './stage.ts';
 
 const { subject } = await loadSubmission('reference');
 

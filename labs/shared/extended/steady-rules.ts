@@ -1,5 +1,5 @@
 /** The rules that lab 2F's scenarios judge themselves. `grader/checkers/extensions/` has those that hold at every step. */
-import { HARMLESS, type Rule } from '../grader/index.ts';
+import { HARMLESS, type Rule } from '../../../grader/index.ts';
 
 export const healthyLeaderStays: Rule = {
   id: 'healthy-leader-stays',

@@ -1,8 +1,8 @@
 /** A server of lab 3 leads again. Nothing that is left from its earlier terms may block a call or answer one. */
-import type { ServerId } from '../skeleton/contract/index.ts';
-import type { Operation } from '../skeleton/contract/service.ts';
-import { take } from './clusters.ts';
-import { type Caller, MOMENT_MS, put, type ServiceStage } from './service-stage.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import { take } from '../../clusters.ts';
+import { type Caller, MOMENT_MS, put, type ServiceStage } from './stage.ts';
 
 /** One term of the server that leads again and again. */
 interface LostTerm {

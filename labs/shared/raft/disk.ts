@@ -1,7 +1,7 @@
 /** A step for scenarios that crash a leader after it has accepted an entry. */
-import { lastIndex, type World } from '../grader/index.ts';
-import type { ServerId } from '../skeleton/contract/index.ts';
-import { comes } from './stage.ts';
+import { lastIndex, type World } from '../../../grader/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { comes } from '../../stage.ts';
 
 /**
  * Waits until a leader has an entry on its disk. Returns false if it does not store the entry in time, which is allowed

@@ -3,11 +3,11 @@
  * clusters of up to seven servers, and terms, indexes and batches that cross powers of two.
  */
 
-import { nameOf } from '../../grader/index.ts';
-import type { Bodies } from '../../skeleton/contract/extensions.ts';
-import { ask, mustReach } from '../admin.ts';
-import { downServers, QUIET, without } from '../clusters.ts';
-import { ALL_HEARD, comes, expectWhileSending } from '../stage.ts';
+import { nameOf } from '../../../grader/index.ts';
+import type { Bodies } from '../../../skeleton/contract/extensions.ts';
+import { downServers, QUIET, without } from '../../clusters.ts';
+import { ALL_HEARD, comes, expectWhileSending } from '../../stage.ts';
+import { ask, mustReach } from '../extended/admin.ts';
 import type { TimedCluster } from './cluster.ts';
 import { mustActInSilence, mustCalmDown, mustGrow, mustTakeOver } from './goals.ts';
 

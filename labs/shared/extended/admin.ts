@@ -6,12 +6,12 @@ import {
   type Setup,
   snapshotIndex,
   type World,
-} from '../grader/index.ts';
-import type { Bodies, Configuration } from '../skeleton/contract/extensions.ts';
-import type { ServerId } from '../skeleton/contract/index.ts';
-import { leaderAmong, show } from './changes.ts';
-import { accepts, type Tuple, without } from './clusters.ts';
-import { journal } from './journal.ts';
+} from '../../../grader/index.ts';
+import type { Bodies, Configuration } from '../../../skeleton/contract/extensions.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { accepts, type Tuple, without } from '../../clusters.ts';
+import { leaderAmong, show } from '../raft/changes.ts';
+import { journal } from '../store/journal.ts';
 
 /** A cluster with an administrator, and with servers that wait to be added. */
 export function administered(members: number, waiting = 0): () => Setup {
