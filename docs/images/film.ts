@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import { openBrowser } from '../../grader/cli/common/browser.ts';
 import { inKit } from '../../grader/cli/places.ts';
 import { addressOf } from '../../grader/cli/servers/page-server.ts';
 import { startPlayServer } from '../../grader/cli/servers/play-server.ts';
+import { openBrowser } from '../../grader/testing/chromium.test-helper.ts';
 
 /** The time between two frames in milliseconds. */
 const FRAME = 70;

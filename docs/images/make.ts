@@ -9,12 +9,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { execa } from 'execa';
-import { openBrowser } from '../../grader/cli/common/browser.ts';
 import { wrongRaftLines } from '../../grader/cli/submission/demo-run.ts';
 import { failedRun } from '../../grader/mutants/failed-run.ts';
 import { mutants } from '../../grader/mutants/mutants.ts';
 import { shortestRun } from '../../grader/run/search/shortest-run.ts';
 import { recordingOf } from '../../grader/run/search/shrink.ts';
+import { openBrowser } from '../../grader/testing/chromium.test-helper.ts';
 import { traceText } from '../../grader/trace/file.ts';
 import { recorderPage } from '../../grader/viewer/bundles/viewer-files.ts';
 

@@ -7,7 +7,8 @@ export function addCheck(program: CommandUnknownOpts): void {
     .command('check', { hidden: true }) // npm run check
     .description('Check types, format, imports and unused code.')
     .action(async () => {
-      const { tools } = await import('./common/tools.ts');
+      const { installTools, tools } = await import('./common/tools.ts');
+      await installTools();
       for (const tool of tools) {
         const { passed, output } = await tool.run();
         print([`${passed ? paint('green', 'pass') : paint('red', 'FAIL')}  ${tool.name}`]);

@@ -195,6 +195,7 @@ async function selectGenerated({ mutant: ids, lab, sample, sampleSeed }: Mutants
   const { requireSupport, selectLabs } = await import('./common/selection.ts');
   const labs = lab === undefined ? allLabs : selectLabs({ lab });
   if (lab !== undefined) requireSupport(labs, 'mutants');
+  await (await import('./common/tools.ts')).installTools();
   // A host is a correct Raft or service, from which mutants are generated.
   const labIds = labs.map(({ id }) => id);
   const hostsOfLabs = hosts.filter((host) => labsOf(host).some(({ id }) => labIds.includes(id)));

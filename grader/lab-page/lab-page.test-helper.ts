@@ -2,7 +2,7 @@
 
 import { createServer } from 'node:http';
 import { extname } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page } from '../../.ci/tools/playwright.ts';
 import { addressOf } from '../cli/servers/page-server.ts';
 import type { Course } from '../grade/course/course.ts';
 import type { FileMap } from '../output/folder.ts';

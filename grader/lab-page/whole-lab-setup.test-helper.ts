@@ -1,6 +1,6 @@
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
-import { openBrowser } from '../cli/common/browser.ts';
+import type { Browser } from '../../.ci/tools/playwright.ts';
+import { openBrowser } from '../testing/chromium.test-helper.ts';
 import { type LabVisit, visitLab } from './lab-page.test-helper.ts';
 
 let browser: Browser;

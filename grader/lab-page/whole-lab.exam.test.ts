@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { openBrowser } from '../cli/common/browser.ts';
 import { batchHandlerOn } from '../cli/lab/runner.test-helper.ts';
 import type { JobReport } from '../grade/jobs.ts';
 import { ROOT } from '../sandbox/root.ts';
 import { withBrowser } from '../testing/browser.test-helper.ts';
+import { openBrowser } from '../testing/chromium.test-helper.ts';
 import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import { loadSubmission } from '../worker/local/load-submission.ts';
 import { loadRaft, pointsOn, visitLab } from './lab-page.test-helper.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import type { Page } from 'playwright-core';
+import type { Page } from '../../.ci/tools/playwright.ts';
 import { temporaryFolder } from '../grade/process/cleanup.ts';
 import type { JobBatch } from '../practice/round/batch.ts';
 import type { Grade } from '../run/points.ts';

@@ -1,7 +1,7 @@
 /** Chromium for tests. */
-import axe from 'axe-core';
-import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
-import { findBrowser } from '../cli/common/browser.ts';
+import { axe } from '../../.ci/tools/axe.ts';
+import type { Browser, BrowserContextOptions, Locator, Page } from '../../.ci/tools/playwright.ts';
+import { findBrowser } from './chromium.test-helper.ts';
 
 /**
  * Defines tests that need a browser. If there is none, prints a warning so that nobody assumes they passed.

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { execa, execaSync } from 'execa';
-import { launch } from 'puppeteer-core';
 import { vi } from 'vitest';
+import { launch } from '../../.ci/tools/puppeteer.ts';
 import { temporaryFolder } from '../grade/process/cleanup.ts';
 
 /** A step can take this long on a busy machine, in milliseconds. */

@@ -15,7 +15,7 @@ const PARTS = numbers.split(',').map((number) => `${number}/${count}`);
 const SHARDS = PARTS.slice(1);
 
 const STUBS = [
-  ...['npm', 'java', 'bwrap', 'chromium', 'parallel', 'cvc5'].map((name) => `bin/${name}`),
+  ...['npm', 'node', 'java', 'bwrap', 'chromium', 'parallel', 'cvc5'].map((name) => `bin/${name}`),
   ...['go', 'nodes', 'slurm', 'workflows'].map((name) => `.ci/${name}`),
   'node_modules/.bin/raft-lab',
 ];
@@ -31,7 +31,10 @@ async function run(...args: string[]) {
   const env = { PATH: `${folder}/bin:${process.env['PATH']}`, TLA2TOOLS_JAR: 'tla2tools.jar' };
   const options = { cwd: folder, env, reject: false };
   const { stdout, exitCode } = await execa('bash', ['.ci/run', ...args], options);
-  return { exitCode, steps: [...(stdout.match(/(?<=^=== )(?!npm ci).*/gm) ?? [])] };
+  return {
+    exitCode,
+    steps: [...(stdout.match(/(?<=^=== )(?!npm ci|node \.ci\/tools).*/gm) ?? [])],
+  };
 }
 
 it('the weekly jobs have each step of --all once, and the exam in shards', async () => {

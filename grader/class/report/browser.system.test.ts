@@ -1,15 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import {
   brokenRulesInLightAndDark,
   isInView,
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { sample, unloaded } from '../formats/samples.test-helper.ts';
 import { newFolder, stored } from '../samples.test-helper.ts';

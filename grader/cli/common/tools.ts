@@ -1,5 +1,8 @@
 /** The tools that check the code without running it. They write nothing. */
+import { join } from 'node:path';
+import { execaNode } from 'execa';
 import { type ProcessPromise, $ as shell } from 'zx';
+import { ROOT } from '../../sandbox/root.ts';
 
 export interface Tool {
   /** The check and its program, such as `types (tsc)`. */
@@ -14,8 +17,18 @@ export interface Finding {
   readonly output: string;
 }
 
+/** The manifest and the packages of the contributors' tools. */
+const TOOLS_FOLDER = join(ROOT, '.ci', 'tools');
+
+/** Installs the contributors' tools, unless they are up to date. A failure ends the command, after npm's reasons. */
+export async function installTools(): Promise<void> {
+  const script = join(TOOLS_FOLDER, 'install.ts');
+  const { failed } = await execaNode(script, { stdio: 'inherit', reject: false });
+  if (failed) process.exit(2);
+}
+
 const $ = shell({
-  preferLocal: true,
+  preferLocal: [ROOT, TOOLS_FOLDER],
   nothrow: true,
   quiet: true,
   env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: '0' },

@@ -3,9 +3,9 @@ import { execa } from 'execa';
 import { expect, it, onTestFinished } from 'vitest';
 import { downloadWork, typeFirstStep } from '../../lab-page/lab-page.test-helper.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
 import { copyOfKit } from '../../testing/kit-copy.test-helper.ts';
-import { openBrowser } from '../common/browser.ts';
 import { sitePort } from './site-port.ts';
 
 interface ServedSite {

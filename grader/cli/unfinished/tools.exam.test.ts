@@ -4,9 +4,9 @@ import { filesIn } from '../../lab-page/site.test-helper.ts';
 import { solutionAfter } from '../../mutants/steps.test-helper.ts';
 import { reachedFeatures } from '../../run/search/newest-lab.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
 import { loadSubmission } from '../../worker/local/load-submission.ts';
-import { openBrowser } from '../common/browser.ts';
 import { breakIt, choose, EARLY_LABS, openPlay, testTools } from './tools.test-helper.ts';
 
 /** The bugs that the handouts plant under "Try it in `play`". */

@@ -1,14 +1,14 @@
 /** Tries the students' tools with a plain Raft that has no code for later labs. */
 import { Readable } from 'node:stream';
 import { execa } from 'execa';
-import type { FrameLocator, Page } from 'playwright-core';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { FrameLocator, Page } from '../../../.ci/tools/playwright.ts';
 import { labs } from '../../../labs/index.ts';
 import { withScenarios } from '../../run/lab.ts';
 import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { printed, raftLab } from '../../testing/run.test-helper.ts';
 import { runCluster } from '../cluster/cluster-session.ts';
-import { openBrowser } from '../common/browser.ts';
 import { addressOf } from '../servers/page-server.ts';
 import { startPlayServer } from '../servers/play-server.ts';
 import { explainFolder } from '../submission/explain-runs.ts';

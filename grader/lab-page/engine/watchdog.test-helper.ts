@@ -1,6 +1,6 @@
-import { type Browser, chromium } from 'playwright-core';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
-import { findBrowser } from '../../cli/common/browser.ts';
+import { type Browser, chromium } from '../../../.ci/tools/playwright.ts';
+import { findBrowser } from '../../testing/chromium.test-helper.ts';
 import { type LabVisit, visitLab } from '../lab-page.test-helper.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { SITE } from '../site.test-helper.ts';

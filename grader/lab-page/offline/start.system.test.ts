@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser } from '../../../.ci/tools/playwright.ts';
 import type { FileMap } from '../../output/folder.ts';
 import { withServiceWorker } from '../../publish/site/labs.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { type LabVisit, pointsOn, typeFile, visitLab } from '../lab-page.test-helper.ts';
 import { LAB_FILES } from '../lab-site.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { openBrowser } from '../../cli/common/browser.ts';
 import { parseCourse } from '../../grade/course/read.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { visitLab } from '../lab-page.test-helper.ts';
 

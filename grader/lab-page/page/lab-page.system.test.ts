@@ -1,12 +1,12 @@
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { webHandouts } from '../../publish/site/lab-handouts.ts';
 import {
   brokenRules,
   brokenRulesInLightAndDark,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import {
   type LabVisit,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { playgroundOn } from '../../viewer/playground/playground.test-helper.ts';
 import { RunSharing } from '../../viewer/playground/run-sharing.ts';
 import { pointsOn, typeFirstStep, visitLab } from '../lab-page.test-helper.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import type { Page } from '../../../.ci/tools/playwright.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';

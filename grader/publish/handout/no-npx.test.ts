@@ -10,7 +10,9 @@ import { ROOT } from '../../sandbox/root.ts';
 const FETCHES = /\b(npx|pnpx|bunx|npm (exec|x)|(pnpm|yarn) dlx)\s/;
 
 function filesIn(folder: string): string[] {
-  return readdirSync(join(ROOT, folder)).map((name) => `${folder}/${name}`);
+  return readdirSync(join(ROOT, folder), { withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ name }) => `${folder}/${name}`);
 }
 
 /** The lines of a script, or the code of a page. Comments, and hints that CI prints for people, do not run. */

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { filesOf } from '../handout/files.ts';
 import { draft, serveDraft, server } from './draft.test-helper.ts';

@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startSiteServer } from '../../cli/servers/site-server.ts';
 import { scenariosPathOf } from '../../lab-page/lab-site.ts';
 import { brokenRules, openPage, withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { copySmallSite } from '../../testing/fixtures.test-helper.ts';
 import { kitText } from '../handout/kit-files.ts';
 

@@ -2,12 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { startClusterPage } from '../../cli/cluster/cluster-page.ts';
 import { obey } from '../../cli/cluster/cluster-session.ts';
 import { loadChoice } from '../../cli/cluster/load-choice.ts';
-import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { buildProgram } from '../../grade/build.ts';
 import { RealCluster } from '../../real-cluster/real-cluster.ts';
@@ -17,6 +16,7 @@ import {
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 
 withBrowser('the page of a running cluster', () => {
   describe('the page of a running cluster', () => {

@@ -1,14 +1,14 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { inElection } from '../../cli/lab/go.test-helper.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
 import { forever, tinyModule } from '../../sandbox/wasm/modules.test-helper.ts';
 import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 

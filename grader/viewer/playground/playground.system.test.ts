@@ -3,9 +3,8 @@ import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
 import { readSchedule } from '../../run/search/file.ts';
@@ -14,6 +13,7 @@ import {
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
 const folder = join(root, 'reference');

@@ -2,9 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { readPlayArguments } from '../../cli/servers/play-arguments.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
@@ -15,6 +14,7 @@ import {
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { scheduleFor } from './clusters.ts';
 import { packRun } from './run-link.ts';
 

@@ -2,10 +2,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
+import type { Page } from '../../../.ci/tools/playwright.ts';
 import { labs } from '../../../labs/index.ts';
-import { openBrowser } from '../../cli/common/browser.ts';
 import { editsOf } from '../../mutants/mutant.ts';
 import { labWith, scenarioIn } from '../../run/lab.ts';
 import { failuresOf } from '../../run/report/failures.ts';
@@ -18,6 +17,7 @@ import {
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { describeFailure, playScenario } from '../../worker/local/in-process.ts';
 import { recorderPage } from '../bundles/viewer-files.ts';
 import { flightOf } from './flight.ts';

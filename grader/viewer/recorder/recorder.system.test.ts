@@ -3,9 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { clearestRun } from '../../mutants/failed-run.ts';
 import { NO_KILLS } from '../../mutants/killers.ts';
 import { mutants } from '../../mutants/mutants.ts';
@@ -15,6 +14,7 @@ import {
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { recorderPage, viewerFile } from '../bundles/viewer-files.ts';
 import { failedIn, flightFor } from '../pictures.test-helper.ts';
 

@@ -1,9 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import {
@@ -19,6 +18,7 @@ import {
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { recorderPage } from '../bundles/viewer-files.ts';
 import { boxAround, overlapArea } from '../drawing/arrows.ts';
 import { barText } from './marks.ts';

@@ -4,9 +4,8 @@ import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { inKit } from '../../cli/places.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startSiteServer } from '../../cli/servers/site-server.ts';
@@ -17,6 +16,7 @@ import {
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { buildSpecPlayground } from '../bundles/spec-playground.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-spec-'));

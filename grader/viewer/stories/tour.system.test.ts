@@ -1,11 +1,11 @@
 import type { Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
+import type { Browser, BrowserContextOptions, Page } from '../../../.ci/tools/playwright.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
 import { brokenRules, openPage, withBrowser } from '../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../../reference', import.meta.url));
 /** More than the longest scene takes, in milliseconds. */

@@ -113,7 +113,7 @@ it("all pass the students' type checker, Biome and the example test", async () =
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   const run = execa({ cwd: root, preferLocal: true, localDir: ROOT, env: { NO_COLOR: '1' } });
   await run`tsc --incremental false --tsBuildInfoFile null`;
-  await run`biome ci --error-on-warnings skeleton`;
+  await run({ localDir: join(ROOT, '.ci/tools') })`biome ci --error-on-warnings skeleton`;
   // The example tests a Raft, which the solutions of lab 3 do not have.
   const { stdout } =
     await run`vitest run skeleton/2 --dir skeleton --maxWorkers 1 --no-isolate --no-cache`;

@@ -3,9 +3,8 @@ import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../../cli/common/browser.ts';
+import type { Browser, Page } from '../../../../.ci/tools/playwright.ts';
 import { addressOf } from '../../../cli/servers/page-server.ts';
 import { startSiteServer } from '../../../cli/servers/site-server.ts';
 import {
@@ -14,6 +13,7 @@ import {
   openPage,
   withBrowser,
 } from '../../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../../testing/chromium.test-helper.ts';
 import { copySmallSite } from '../../../testing/fixtures.test-helper.ts';
 
 const LAPTOP = { width: 1366, height: 768 };

@@ -2,9 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../../cli/common/browser.ts';
+import type { Browser } from '../../../../.ci/tools/playwright.ts';
 import { ROOT } from '../../../sandbox/root.ts';
 import {
   brokenRulesInLightAndDark,
@@ -12,6 +11,7 @@ import {
   openPage,
   withBrowser,
 } from '../../../testing/browser.test-helper.ts';
+import { openBrowser } from '../../../testing/chromium.test-helper.ts';
 import { copySmallSite } from '../../../testing/fixtures.test-helper.ts';
 import { leaksAmong } from '../../handout/leaks.ts';
 import { pagesOf } from '../links.test-helper.ts';

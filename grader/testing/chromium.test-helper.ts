@@ -1,7 +1,7 @@
 /** An installed Chromium, for tests and measurements. */
 import { spawnSync } from 'node:child_process';
-import { type Browser, chromium } from 'playwright-core';
-import { UsageError } from '../command-line.ts';
+import { type Browser, chromium } from '../../.ci/tools/playwright.ts';
+import { UsageError } from '../cli/command-line.ts';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
 

@@ -1,0 +1,2 @@
+/** Stryker's instrumenter, which generates mutants. Node.js finds the package only from this folder. */
+export { Instrumenter } from '@stryker-mutator/instrumenter';
