@@ -15,12 +15,20 @@ This page is for anyone who looks up a command or an option. It has the \`--help
 
 ## Exit codes
 
-| code | meaning                                                                                        |
-| ---: | ---------------------------------------------------------------------------------------------- |
-|    0 | The command succeeded. If it grades or checks one Raft or model, everything passed.            |
-|    1 | Points were lost, a check failed, a comparison found a difference, or the disk is full.        |
-|    2 | The command line or an input file is wrong, or the installation or the machine cannot grade.   |
-|    3 | Only \`class grade\` and \`class regrade\`: some submissions could not be read, and have 0 points. |
+| code | meaning                                                                                      |
+| ---: | -------------------------------------------------------------------------------------------- |
+|    0 | The command succeeded. If it grades or checks one Raft or model, everything passed.          |
+|    1 | Points were lost, a check failed, a comparison found a difference, or the disk is full.      |
+|    2 | The command line or an input file is wrong, or the installation or the machine cannot grade. |
+|    3 | The command did only a part of its job, and names the rest.                                  |
+
+Only these commands exit with 3:
+
+| command                        | cause                                                                                   |
+| ------------------------------ | --------------------------------------------------------------------------------------- |
+| \`class grade\`, \`class regrade\` | Some submissions could not be read, and have 0 points. With \`--check\`, some cannot run. |
+| \`class gradebook\`              | Some grades are in doubt. The file has the others.                                      |
+| \`course check\`                 | Some private scenarios did not run, because no correct Raft for them was available.     |
 
 Lost points do not change the exit code of \`class grade\`. There, 1 means that a bug in the kit left somebody without a
 grade. The line "NOT GRADED" names them.
