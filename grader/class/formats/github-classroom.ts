@@ -4,6 +4,7 @@
  * The output is one line of base64. The reporter adds up the scores of the tests. It prints their `test_code`, and
  * `message` only for an error.
  */
+import { toBase64 } from '@exodus/bytes/base64.js';
 import type { LabGrade } from '../../run/points.ts';
 import { noteLines } from '../../run/report/stored-note.ts';
 import type { Results } from './results.ts';
@@ -61,7 +62,7 @@ function write(results: Results, tests: readonly TestResult[]): string {
       ...results.labs.flatMap(noteOf),
     ],
   };
-  return `${base64(JSON.stringify(document))}\n`;
+  return `${toBase64(new TextEncoder().encode(JSON.stringify(document)))}\n`;
 }
 
 /** Returns a test without points that carries the note of a stored grade, if it has one. */
@@ -75,9 +76,3 @@ function noteOf({ id, scenarios }: LabGrade): readonly object[] {
 
 /** The reporter needs these fields, and does not show them. */
 const NOWHERE = { filename: 'raft.ts', line_no: 0, duration: 0 } as const;
-
-function base64(text: string): string {
-  const bytes = new TextEncoder().encode(text);
-  // `btoa` takes a string with one character for each byte.
-  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-}

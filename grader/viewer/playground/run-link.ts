@@ -6,6 +6,7 @@
  * Anybody can make a link or a file, so the functions that read them trust nothing.
  */
 
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
@@ -36,6 +37,9 @@ export class RunRefused extends Error {
   override readonly name = 'RunRefused';
 }
 
+/** The first version of schedules that had links. Later versions only add fields, so today's schema reads them all. */
+const FIRST_VERSION = 6;
+
 /** Matches the version, the data and the checksum. The punctuation of a mail can follow them. */
 const SEALED = /^(\w+)\.([\w-]*)\.(\w{8})(?![a-z\d])/i;
 
@@ -54,9 +58,7 @@ export function packRun({ steps, ...head }: TimedSchedule): string | null {
 
 /** Compresses the data of a link, and adds the version and the checksum. */
 export function seal(bytes: Uint8Array): string {
-  const base64 = btoa(strFromU8(deflateSync(bytes, { level: 9 }), true));
-  const data = base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  const sealed = `${SCHEDULE_VERSION}.${data}`;
+  const sealed = `${SCHEDULE_VERSION}.${toBase64url(deflateSync(bytes, { level: 9 }))}`;
   return `${sealed}.${checksumOf(sealed)}`;
 }
 
@@ -69,7 +71,9 @@ export function unpackRun(field: string): TimedSchedule {
   if (checksum !== checksumOf(`${version}.${data}`)) {
     throw refuseLink('it was cut off or changed');
   }
-  if (version !== `${SCHEDULE_VERSION}`) throw refuseLink('it is from a later version of the kit');
+  if (Number(version) > SCHEDULE_VERSION) throw refuseLink('it is from a later version of the kit');
+  const isReleased = Number(version) >= FIRST_VERSION;
+  if (!isReleased) throw refuseLink('the playground did not make it');
   const [head, columns] = decode(data);
   const [[, kindIndexes]] = columns;
   if (kindIndexes.length > LINK_MAX.steps)
@@ -125,7 +129,7 @@ function checksumOf(text: string): string {
 
 function decode(data: string): v.InferOutput<typeof PACKED> {
   try {
-    const bytes = strToU8(atob(data.replaceAll('-', '+').replaceAll('_', '/')), true);
+    const bytes = fromBase64url(data);
     // fflate writes no more than `out` holds, and JSON that is cut off does not parse.
     const out = new Uint8Array(LINK_MAX.unpackedBytes);
     const packed = v.parse(PACKED, JSON.parse(strFromU8(inflateSync(bytes, { out }))));

@@ -4,6 +4,7 @@ import { type AnyFlightData, AnyRecorder } from './any-recorder.tsx';
 
 /** Unpacks the data of the page: JSON, compressed with gzip, as Base64. */
 async function unpacked(text: string): Promise<AnyFlightData> {
+  // The decoder of `@exodus/bytes` would add 3 KB to each page.
   const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   return new Response(stream).json();
