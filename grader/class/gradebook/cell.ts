@@ -279,11 +279,8 @@ const EXEMPT =
 /** Blackboard's words for an attempt without a grade. */
 const UNGRADED = /^(needs (grad|mark)ing|in progress)(\s?\(\))?$/i;
 
-/**
- * Blackboard's status around a grade, as in `Needs Grading(12.50)`. We found no source for `Ready to Post`. It stays
- * because a release of the kit has accepted it.
- */
-const WITH_STATUS = /^(?:needs (?:grad|mark)ing|in progress|ready to post)\s?\((.+)\)$/i;
+/** Blackboard's status around a grade, as in `Needs Grading(12.50)`. */
+const WITH_STATUS = /^(?:needs (?:grad|mark)ing|in progress)\s?\((.+)\)$/i;
 
 /** Returns the text of a cell without the status of its grade; empty for a dash. */
 export function entryAt({ cells }: TableRow, column: number): string {

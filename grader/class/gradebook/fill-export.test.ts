@@ -256,7 +256,7 @@ describe('an earlier entry', () => {
     expect(fill([ada], withMark(mark)).file).toMatch(/al,A,12.5$/);
   });
 
-  it.each(['12,50', 'Ready to Post(12.50)'])('%s is equal, and stays', (mark) => {
+  it.each(['12,50', 'Needs Grading(12.50)'])('%s is equal, and stays', (mark) => {
     expect(fill([ada], withMark(mark))).toMatchObject({
       file: expect.not.stringContaining('Lovelace'),
       doubts: '',
