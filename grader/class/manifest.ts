@@ -5,15 +5,15 @@
  */
 
 import { createHash, scryptSync } from 'node:crypto';
-import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
+import * as v from 'valibot';
 import type { Kit } from '../grade/kit.ts';
 import { privateHash } from '../grade/private/load.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/launch/level.ts';
-import { OWN_SCHEMA } from '../trace/schemas.ts';
 import type { ClassSource } from './intake/cohort.ts';
+import { COUNT } from './stored-shapes.ts';
 
 /**
  * The submissions that a regrade grades again: the changed ones (`latest`), or those plus any that lost points
@@ -23,53 +23,45 @@ export const ONLY = ['failed', 'latest'] as const;
 
 export type Only = (typeof ONLY)[number];
 
-const text = { type: 'string' } as const;
-const count = { type: 'uint32' } as const;
+const text = v.string();
 
-/** A JSON Type Definition schema (RFC 8927), from which TypeScript derives the type. */
-const SCHEMA = {
-  properties: {
-    version: count,
-    kit: text,
-    /** A hash of the code that grades, see kit.ts. */
-    kitHash: text,
-    /** The version of Node.js that began the grading. Grades do not depend on it; each result.json has its own. */
-    node: text,
-    /** `null` if a salt chose the seeds. */
-    firstSeed: { ...count, nullable: true },
-    /** `null` if each scenario used its default number of seeds. */
-    seeds: { ...count, nullable: true },
-    /** `null` without a salt. */
-    saltHash: { ...text, nullable: true },
-    /** The weakest level at which a submission ran. */
-    sandbox: { enum: SANDBOX_LEVELS },
-    labs: { elements: { properties: { id: text, scenarios: { elements: text } } } },
-    /** `null` for a whole class. The last field is a hash of the submissions' names. */
-    shard: { properties: { index: count, of: count, class: text }, nullable: true },
-    /** The kit that produced the reused grades; `null` if no grades were reused. */
-    regrade: { properties: { only: { enum: ONLY }, kitHash: text }, nullable: true },
-    /** The links to the rest of the term, see term.ts. */
-    courseFile: { ...text, nullable: true },
-    replaces: { elements: { properties: { path: text, hash: text } } },
-  },
-  optionalProperties: {
-    /** Absent if the last attempt counts. */
-    attempt: { enum: ['best'] },
-    /** Absent without a class list. */
-    hasClassList: { type: 'boolean' },
-    /** A hash of the titles, points and caps of the labs; absent unless a course file has changed them. */
-    course: text,
-    /** A hash of the code of the private scenarios. Absent without any. */
-    privateHash: text,
-  },
-} as const;
+export const MANIFEST_SHAPE = v.strictObject({
+  version: COUNT,
+  kit: text,
+  /** A hash of the code that grades, see kit.ts. */
+  kitHash: text,
+  /** The version of Node.js that began the grading. Grades do not depend on it; each result.json has its own. */
+  node: text,
+  /** `null` if a salt chose the seeds. */
+  firstSeed: v.nullable(COUNT),
+  /** `null` if each scenario used its default number of seeds. */
+  seeds: v.nullable(COUNT),
+  /** `null` without a salt. */
+  saltHash: v.nullable(text),
+  /** The weakest level at which a submission ran. */
+  sandbox: v.picklist(SANDBOX_LEVELS),
+  labs: v.array(v.strictObject({ id: text, scenarios: v.array(text) })),
+  /** `null` for a whole class. The last field is a hash of the submissions' names. */
+  shard: v.nullable(v.strictObject({ index: COUNT, of: COUNT, class: text })),
+  /** The kit that produced the reused grades; `null` if no grades were reused. */
+  regrade: v.nullable(v.strictObject({ only: v.picklist(ONLY), kitHash: text })),
+  /** The links to the rest of the term, see term.ts. */
+  courseFile: v.nullable(text),
+  replaces: v.array(v.strictObject({ path: text, hash: text })),
+  /** Absent if the last attempt counts. */
+  attempt: v.exactOptional(v.literal('best')),
+  /** Absent without a class list. */
+  hasClassList: v.exactOptional(v.boolean()),
+  /** A hash of the titles, points and caps of the labs; absent unless a course file has changed them. */
+  course: v.exactOptional(text),
+  /** A hash of the code of the private scenarios. Absent without any. */
+  privateHash: v.exactOptional(text),
+});
 
-export type Manifest = Readonly<JTDDataType<typeof SCHEMA>>;
+export type Manifest = Readonly<v.InferOutput<typeof MANIFEST_SHAPE>>;
 
 /** The version that the kit writes. `upgrade/manifest.ts` reads all versions. */
 export const MANIFEST_VERSION = 3;
-
-export const isManifest = new Ajv(OWN_SCHEMA).compile<Manifest>(SCHEMA);
 
 export function manifestOf(
   grading: {

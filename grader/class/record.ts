@@ -47,7 +47,9 @@ export type RecordFields = {
  * `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand.
  * `contested`: the student has no submission, but may have a part in an upload, see `Contest`.
  */
-export type DoubtfulMatch = 'none' | 'partial' | 'contested';
+export const DOUBTFUL_MATCHES = ['none', 'partial', 'contested'] as const;
+
+export type DoubtfulMatch = (typeof DOUBTFUL_MATCHES)[number];
 
 /** An upload that may be that of a student without a submission. */
 export interface Contest {

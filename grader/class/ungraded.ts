@@ -5,15 +5,15 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
+import * as v from 'valibot';
 import { decodeText } from '../base/decode.ts';
 import { readJson } from '../base/saved-json.ts';
-import { OWN_SCHEMA } from '../trace/schemas.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, type ResultsDirectory } from './directory.ts';
 import type { Person } from './formats/person.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
 import { shownName } from './intake/unreadable.ts';
+import { MATCH, PERSON } from './stored-shapes.ts';
 
 export const UNGRADED = 'ungraded.txt';
 const DETAILS = 'ungraded.json';
@@ -25,23 +25,18 @@ export interface UngradedSubmission extends Pick<ClassSubmission, 'id' | 'export
   readonly isMissing?: boolean;
 }
 
-const PEOPLE = { elements: { values: { type: 'string' } } } as const;
-
-const SCHEMA = {
-  properties: {
-    version: { type: 'uint32' },
-    submissions: {
-      elements: {
-        properties: { id: { type: 'string' }, people: PEOPLE },
-        optionalProperties: {
-          exported: PEOPLE,
-          match: { enum: ['none', 'partial', 'contested'] },
-          isMissing: { type: 'boolean' },
-        },
-      },
-    },
-  },
-} as const;
+const DETAILS_SHAPE = v.strictObject({
+  version: v.literal(1),
+  submissions: v.array(
+    v.strictObject({
+      id: v.string(),
+      people: v.array(PERSON),
+      exported: v.exactOptional(v.array(PERSON)),
+      match: v.exactOptional(MATCH),
+      isMissing: v.exactOptional(v.boolean()),
+    }),
+  ),
+});
 
 /** @throws ClassError if the record is damaged, or from a later version of the kit. */
 export async function readUngraded(
@@ -58,10 +53,9 @@ export async function readUngraded(
 }
 
 async function readDetails(file: string): Promise<readonly UngradedSubmission[]> {
-  const isValid = new Ajv(OWN_SCHEMA).compile<JTDDataType<typeof SCHEMA>>(SCHEMA);
   try {
     const document = readJson(await readFile(file));
-    if (isValid(document) && document.version === 1) return document.submissions;
+    if (v.is(DETAILS_SHAPE, document)) return document.submissions;
   } catch {
     // Invalid JSON is reported below.
   }

@@ -60,7 +60,7 @@ it('loses no change of commands that run at once, and tells git to ignore the fi
 it.each([
   ['{"version": 2}', /newer version of the kit/],
   ['{"version": 1, "lists": [', /is damaged \(line 1/],
-  ['{"version": 1}', /is damaged \(must have property 'downloads'/],
+  ['{"version": 1}', /is damaged \(it has no field `downloads`/],
 ])('refuses %s, and leaves it as it is', async (content, message) => {
   const term = newTerm();
   writeFileSync(join(term, 'term.json'), content);

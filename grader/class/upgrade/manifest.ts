@@ -1,8 +1,9 @@
 /** Reads the `manifest.json` of any release as today's manifest. */
+import * as v from 'valibot';
 import { isRecord } from '../../base/objects.ts';
 import { type FileContent, JsonError, readJson } from '../../base/saved-json.ts';
 import { ClassError } from '../class-error.ts';
-import { isManifest, MANIFEST_VERSION, type Manifest } from '../manifest.ts';
+import { MANIFEST_SHAPE, MANIFEST_VERSION, type Manifest } from '../manifest.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
 
 const CHAIN: UpgradeChain<{ readonly version: number }> = [
@@ -24,6 +25,6 @@ export function readManifest(content: FileContent, file: string): Manifest {
   const version = Number(stored['version']);
   const isKnown = version >= 1 && version <= MANIFEST_VERSION;
   const manifest = isKnown ? upgrade({ ...stored, version }, CHAIN) : null;
-  if (!isManifest(manifest)) throw refusal;
+  if (!v.is(MANIFEST_SHAPE, manifest)) throw refusal;
   return manifest;
 }

@@ -1,13 +1,22 @@
 /** Reads the `submission.json` of any release as today's record. */
 
+import * as v from 'valibot';
+import { isRecord } from '../../base/objects.ts';
+import { checkShape } from '../../base/shape-issue.ts';
 import { readExportNames } from '../intake/export-names.ts';
 import { isDefaultGroup } from '../intake/moodle-groups.ts';
 import { isOfUnknownGroup } from '../intake/partners.ts';
-import type { SubmissionRecord } from '../record.ts';
+import type { RecordFields, SubmissionRecord } from '../record.ts';
+import { RECORD_SHAPE } from '../record-shape.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
 
-/** A record of any version. */
-type StoredRecord = Partial<SubmissionRecord> & { readonly version: number };
+/** A record of any version. Earlier versions only lack fields. */
+const STORED_SHAPE = v.object({
+  ...v.partial(RECORD_SHAPE).entries,
+  version: RECORD_SHAPE.entries.version,
+});
+
+type StoredRecord = RecordFields & { readonly version: number };
 
 const CHAIN: UpgradeChain<StoredRecord> = [
   markLostAttempts, // Version 2 adds `attempt` and `attempts`.
@@ -19,14 +28,21 @@ const CHAIN: UpgradeChain<StoredRecord> = [
 /** The version that the kit writes. */
 export const RECORD_VERSION = CHAIN.length + 1;
 
-/** @throws Error if the text is not JSON, or has an unknown version. */
+/** @throws Error if the text is not JSON, is no record, or has an unknown version. */
 export function readRecord(text: string): SubmissionRecord {
-  const stored: StoredRecord = { version: 1, ...JSON.parse(text) };
-  if (!(stored.version >= 1 && stored.version <= RECORD_VERSION)) {
+  const refuse = (problem: string): Error =>
+    new Error(`its submission.json is damaged (${problem})`);
+  const fields: unknown = JSON.parse(text);
+  if (!isRecord(fields)) throw refuse('it is no object');
+  const { version = 1 } = fields;
+  if (!(Number(version) >= 1 && Number(version) <= RECORD_VERSION)) {
     const known = `this kit reads versions 1 to ${RECORD_VERSION}`;
-    throw new Error(`its submission.json has the version ${stored.version}; ${known}`);
+    throw new Error(`its submission.json has the version ${version}; ${known}`);
   }
-  return upgrade(stored, CHAIN) as SubmissionRecord;
+  const record = upgrade(checkShape(STORED_SHAPE, { version, ...fields }, refuse), CHAIN);
+  // Among several attempts, only the best one has the people.
+  const owners = record.attempts !== undefined && { people: record.people ?? [] };
+  return checkShape(RECORD_SHAPE, { ...record, ...owners }, refuse);
 }
 
 /**

@@ -5,7 +5,7 @@ import { NOTHING } from '../../class/intake/open-submission.ts';
 import { readListOfClass } from '../../class/lists/read-list.ts';
 import { readRecord } from '../../class/upgrade/record.ts';
 import { uploadFactsOf } from '../../class/uploads/upload-history.ts';
-import { Term } from './term.test-helper.ts';
+import { recordFor, Term } from './term.test-helper.ts';
 
 const ENGLISH =
   'Identifier,"Full name",Status,Grade,"Maximum grade","Grade can be changed","Last modified (submission)","Last modified (grade)","Feedback comments"';
@@ -99,7 +99,7 @@ it.each(['Default group', 'Standard-Gruppe', 'Groupe par défaut', 'Numatyta gru
 it('a record of version 4 that took the default group for a team is in doubt', () => {
   const people = [{ name: 'Dee Reed', moodle: '49', group: 'Numatyta grupė' }];
   const matchOf = (owner: object) =>
-    readRecord(JSON.stringify({ version: 4, people, exported: [owner] })).match;
+    readRecord(JSON.stringify({ ...recordFor({}), people, exported: [owner] })).match;
   expect(matchOf({ name: 'Numatyta grupė' })).toBe('partial');
   expect(matchOf({ name: 'Numatyta grupė', moodle: '3' })).toBeUndefined();
 });

@@ -5,13 +5,14 @@
 import { safeParse } from 'valibot';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { type FileContent, JsonError, readJson } from '../../base/saved-json.ts';
+import { describeIssue } from '../../base/shape-issue.ts';
 import { WrongShape } from '../../sim/field.ts';
 import { checkMessage } from '../../sim/shape.ts';
 import { ADMINISTRATOR, type AdminRequest, isAdminRequest } from '../../trace/administrator.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { PuppetStep, Schedule, ScheduleStep } from '../schedule.ts';
 import { type TimedSchedule, withoutTimes } from '../timed-schedule.ts';
-import { describeIssue, SCHEDULE_SHAPE, SCHEDULE_VERSION } from './schedule-shape.ts';
+import { SCHEDULE_SHAPE, SCHEDULE_VERSION } from './schedule-shape.ts';
 
 /** Thrown for a file that is not a valid schedule. The message names the step and the field. */
 export class ScheduleError extends Error {
@@ -57,7 +58,7 @@ export function readTimedSchedule(content: FileContent): TimedSchedule {
  */
 export function checkSchedule(value: unknown): TimedSchedule {
   const result = safeParse(SCHEDULE_SHAPE, value, { abortEarly: true });
-  if (!result.success) throw new ScheduleError(describeIssue(result.issues[0]));
+  if (!result.success) throw new ScheduleError(describeIssue(result.issues[0], 'the schedule'));
   const { version: _, ...fields } = result.output;
   const schedule = { ...fields, initial: fields.initial ?? fields.servers };
   checkReferences(schedule);

@@ -5,7 +5,6 @@
 import * as v from 'valibot';
 import type { Json, Message } from '../../../skeleton/contract/index.ts';
 import { isRecord } from '../../base/objects.ts';
-import { shortened } from '../../base/text/shortened.ts';
 
 /** The newest version of the format. */
 export const SCHEDULE_VERSION = 6;
@@ -110,28 +109,3 @@ export const SCHEDULE_SHAPE = v.strictObject({
   shown: optional(shown),
   steps: v.array(step),
 });
-
-/** Says where a value differs from {@link SCHEDULE_SHAPE}, and how. */
-export function describeIssue(issue: v.BaseIssue<unknown>): string {
-  const path = issue.path ?? [];
-  const last = path.at(-1);
-  const [field, owner] = [formatPath(path), formatPath(path.slice(0, -1))];
-  const key = shortened(`${last?.key}`, 40);
-  const isMissing = last !== undefined && last.value === undefined;
-  if (isMissing && last.type === 'object') return `${owner} has no field \`${key}\``;
-  if (last?.origin === 'key') return `${owner} has an unknown field \`${key}\``;
-  if (issue.type === 'variant' && key === 'does') {
-    return `${owner} has an unknown \`does\`: ${shortened(issue.received, 40)}`;
-  }
-  const hasOwnMessage =
-    issue.kind === 'validation' || ['custom', 'strict_tuple'].includes(issue.type);
-  if (hasOwnMessage) return `${field} ${issue.message}`;
-  if (issue.type === 'picklist') return `${field} must be one of ${issue.expected}`;
-  return `${field} must be of the type ${issue.expected?.toLowerCase()}`;
-}
-
-/** Returns `steps[0].message`, in backticks. */
-function formatPath(path: readonly v.IssuePathItem[]): string {
-  const parts = path.map(({ key }) => (typeof key === 'number' ? `[${key}]` : `.${key}`));
-  return path.length === 0 ? 'the schedule' : `\`${parts.join('').replace(/^\./, '')}\``;
-}
