@@ -287,10 +287,8 @@ async function refuseChanged(
 ): Promise<void> {
   const changed: string[] = [];
   for (const submission of submissions) {
-    const { hash, coversAllFiles = false } = await directory.read(submission.id);
-    if (hash !== (await hashOf(submission, { ...opener, coversAllFiles }))) {
-      changed.push(submission.id);
-    }
+    const { hash } = await directory.read(submission.id);
+    if (hash !== (await hashOf(submission, opener))) changed.push(submission.id);
   }
   if (changed.length === 0) return;
   throw new ClassError(

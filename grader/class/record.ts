@@ -33,7 +33,7 @@ export interface SubmissionRecord extends UploadFacts {
   readonly hasLostAttempts?: true;
   /**
    * Set if the hash and the fingerprints cover all code files of the upload, even those that the Raft does not import.
-   * The code of such a submission is not stored.
+   * The code of such a submission is not stored, and a regrade cannot tell whether it has changed.
    */
   readonly coversAllFiles?: true;
 }

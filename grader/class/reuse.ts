@@ -80,12 +80,8 @@ async function canReuse(
   const stored = await from.withAttempts(await from.read(id));
   // A submission from the new export must have the same code as the graded one.
   if (!isEarlier) {
-    if (stored.hasLostAttempts) return false;
-    const hash = await hashOf(submission, {
-      ...opener,
-      coversAllFiles: stored.coversAllFiles === true,
-    });
-    if (hash !== stored.hash) return false;
+    if (stored.hasLostAttempts || stored.coversAllFiles) return false;
+    if ((await hashOf(submission, opener)) !== stored.hash) return false;
   }
   if (only === 'latest') return true;
   const attempts = [stored, ...(stored.otherAttempts ?? [])];

@@ -39,8 +39,6 @@ export interface OpeningOptions {
   readonly chosen?: string | undefined;
   /** The labs to grade. They decide which parts are searched for. By default, only a Raft is. */
   readonly labs?: readonly Lab[];
-  /** Makes the hash cover all code files, to compare it with a stored hash of that kind. */
-  readonly coversAllFiles?: boolean;
   /** A reader for several submissions, which saves its start. By default, each submission gets its own. */
   readonly desk?: ReaderDesk;
 }
@@ -87,7 +85,7 @@ export async function withOpen<T>(
   options: OpeningOptions,
   use: (submission: OpenSubmission) => Promise<T>,
 ): Promise<T> {
-  const { desk, skeleton, chosen, labs = [], coversAllFiles = false } = options;
+  const { desk, skeleton, chosen, labs = [] } = options;
   if (desk === undefined) {
     return withDesk(options, (newDesk) => withOpen(attempt, { ...options, desk: newDesk }, use));
   }
@@ -95,7 +93,7 @@ export async function withOpen<T>(
   const openOne = async (one: Openable | null): Promise<OpenSubmission> => {
     const path = join(await mkdtemp(join(desk.folder, 'attempt-')), 'raft');
     await mkdir(path);
-    const opened = await open(one, { reader, path, skeleton, chosen, labs, coversAllFiles });
+    const opened = await open(one, { reader, path, skeleton, chosen, labs });
     return { ...opened, path, reader };
   };
   const last = await openOne(attempt);
@@ -156,9 +154,9 @@ function remove(folder: string): Promise<void> {
 async function open(
   attempt: Pick<Attempt, 'files'> | null,
   options: Pick<OpenSubmission, 'path' | 'reader'> &
-    Required<Pick<OpeningOptions, 'skeleton' | 'chosen' | 'labs' | 'coversAllFiles'>>,
+    Required<Pick<OpeningOptions, 'skeleton' | 'chosen' | 'labs'>>,
 ): Promise<OpenedFiles> {
-  const { path: to, reader, skeleton, chosen, labs, coversAllFiles } = options;
+  const { path: to, reader, skeleton, chosen, labs } = options;
   const folder = dirname(to);
   try {
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
@@ -170,7 +168,7 @@ async function open(
       chosen,
       others: parts,
     };
-    const input = { files, folder, skeleton: [...skeleton], coversAllFiles, wanted };
+    const input = { files, folder, skeleton: [...skeleton], wanted };
     const { problem, ...others } = await reader.do(OPEN, input, providerOf(all, folder));
     const code = new Map<string, Buffer>();
     for (const [name, content] of others.code) {

@@ -23,8 +23,6 @@ interface OpenInput {
   readonly folder: string;
   /** See `findRaft`. */
   readonly skeleton: readonly string[];
-  /** See `OpeningOptions`. */
-  readonly coversAllFiles: boolean;
   readonly wanted: WantedWork;
 }
 

@@ -15,7 +15,6 @@ import {
 } from '../../class/intake/reader-tasks.ts';
 import { fingerprintsOf } from '../../class/similar/fingerprints.ts';
 import { fingerprintText } from '../../class/similar/syntax-file.ts';
-import { hashAllFiles } from '../../class/upgrade/all-files-hash.ts';
 import { handlerOf, type TaskHandler } from '../../worker/reader/serve.ts';
 
 /**
@@ -24,7 +23,7 @@ import { handlerOf, type TaskHandler } from '../../worker/reader/serve.ts';
  */
 const opening: TaskHandler = handlerOf(
   OPEN,
-  async ({ files, folder, skeleton, coversAllFiles, wanted }, requestFile) => {
+  async ({ files, folder, skeleton, wanted }, requestFile) => {
     // The reader cannot see the upload. It asks the grader for a file by its index, and the grader copies that file
     // into `folder`, with the index as its name.
     const handedIn = files.map((file, at): HandedInFile => {
@@ -40,10 +39,8 @@ const opening: TaskHandler = handlerOf(
       new Set(skeleton),
       wanted,
     );
-    const hashOfAll = coversAllFiles ? await hashAllFiles(handedIn) : null;
     return {
       ...others,
-      hash: hashOfAll ?? others.hash,
       code: [...code].map(([name, content]) => [name, content.toString('base64')] as const),
       problem: problem === null ? null : problemData(problem),
     };
