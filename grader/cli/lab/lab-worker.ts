@@ -9,9 +9,9 @@
 
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { type JobReport, restoreError } from '../../grade/jobs.ts';
+import { judgeLostWorker } from '../../grade/lost-worker.ts';
 import { BESIDE_HEAP_MB, MEMORY_MB, SILENT_MS } from '../../grade/process/limits.ts';
-import { cannotStart } from '../../grade/process/startup.ts';
-import { ABORTED, type ProcessEnd, WatchedProcess } from '../../grade/process/watched-process.ts';
+import { type ProcessEnd, WatchedProcess } from '../../grade/process/watched-process.ts';
 import { type BatchTime, KilledJob } from '../../practice/round/runner.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { launch } from '../../sandbox/launch/launch.ts';
@@ -70,7 +70,7 @@ export class LabWorker {
       case 'outdated':
         throw new Error(`${request.file} was removed while it was in use`);
       case 'ended':
-        throw this.#errorOf(answer, time);
+        throw this.#errorOf(answer, request, time);
     }
   }
 
@@ -96,15 +96,16 @@ export class LabWorker {
     return answer ?? { kind: 'outdated' };
   }
 
-  #errorOf({ why, code, text }: ProcessEnd, time: BatchTime): Error {
-    if (why === 'unstarted') return cannotStart('a worker', this.#program, text);
-    if (why === 'silent') return KilledJob.silent(this.#call?.handler, this.#call?.seed);
-    if (why === 'time') return time.exceeded();
-    if (why === 'memory' || code === ABORTED) {
-      const limit = `${MEMORY_MB} MB of memory`;
-      return new KilledJob('out of budget', `the submission needs more than ${limit}`);
-    }
-    return new KilledJob('crashed', `the submission's process ended twice (exit code ${code})`);
+  /** Throws if the submission is not to blame. */
+  #errorOf(end: ProcessEnd, { file }: LabRequest, time: BatchTime): KilledJob {
+    const call = { wasAnnouncing: this.#hanging === file, handler: this.#call?.handler ?? null };
+    const { verdict, text, handler, unfinished } = judgeLostWorker(
+      { ...end, ...call, time },
+      { program: this.#program, memoryMb: MEMORY_MB, total: time.total },
+    );
+    // Without a seed, the runner takes that of the last sign of life.
+    const seed = handler === null ? undefined : this.#call?.seed;
+    return new KilledJob(verdict, text, seed, unfinished);
   }
 
   #start(): WatchedProcess {

@@ -5,7 +5,7 @@
 
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { KILLS_MAX } from '../../grade/kill-limit.ts';
-import { ProcessorTime, slowRunText, timeLimits, usedUpText } from '../../grade/process/limits.ts';
+import { judgeSpentTime, ProcessorTime, timeLimits } from '../../grade/process/limits.ts';
 import type { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import type { RunResult, Verdict } from '../../run/verdict.ts';
@@ -63,8 +63,8 @@ export class KilledJob extends Error {
    * The error for a worker that gave no sign of life. It hangs where the loop guard cannot stop it, for example in a
    * regular expression.
    */
-  static silent(handler = 'a handler', seed?: number): KilledJob {
-    return new KilledJob('endless loop', `${handler} never returns`, seed);
+  static silent(): KilledJob {
+    return new KilledJob('endless loop', 'a handler never returns');
   }
 }
 
@@ -87,12 +87,12 @@ export function runnerOf(doJob: (job: RunJob) => Promise<JobReport>): JobRunner 
 
 /** The processor time of a batch. As in a grading, each run has a limit, and all jobs count towards the total. */
 export class BatchTime extends ProcessorTime {
-  readonly #total: ProcessorTime;
+  readonly total: ProcessorTime;
   #seed: number | undefined;
 
   constructor(runMs: number, total: ProcessorTime) {
     super(runMs, total);
-    this.#total = total;
+    this.total = total;
   }
 
   /** Takes a worker's sign of life. Another seed means that the next run has begun. */
@@ -109,9 +109,9 @@ export class BatchTime extends ProcessorTime {
 
   /** The error for a batch whose time is spent. */
   exceeded(): KilledJob {
-    return this.#total.isSpent
-      ? new KilledJob('out of budget', usedUpText(this.#total), undefined, 'not played')
-      : new KilledJob('out of budget', slowRunText(this), this.#seed);
+    const { verdict, text, unfinished } = judgeSpentTime(this.total, this);
+    const seed = unfinished === 'killed' ? this.#seed : undefined;
+    return new KilledJob(verdict, text, seed, unfinished);
   }
 }
 

@@ -1,0 +1,77 @@
+/**
+ * Turns the end of a worker process into the verdict on its job. `grade` and `lab` manage their workers differently,
+ * but both get their verdicts here. Both first repeat a job if the machine may have ended its process.
+ */
+import { checkContainer } from '../sandbox/launch/container.ts';
+import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
+import { restoreError, type WorkerFault } from './jobs.ts';
+import { judgeSpentTime, type LostJob, type ProcessorTime } from './process/limits.ts';
+import { cannotStart } from './process/startup.ts';
+import { ABORTED, type ProcessEnd, signalOf } from './process/watched-process.ts';
+
+/** How a worker ended, and what it was doing. */
+export interface LostWorker extends ProcessEnd, Omit<WorkerFault, 'kind'> {
+  /** True if the worker had to announce each handler before calling it. */
+  readonly wasAnnouncing: boolean;
+  /** The last handler that it announced. */
+  readonly handler: string | null;
+  /** The budget of its job. */
+  readonly time: ProcessorTime;
+}
+
+interface WorkerSetup {
+  readonly program: string;
+  /** The heap limit, in megabytes. */
+  readonly memoryMb: number;
+  /** The budget of the job's lab. */
+  readonly total: ProcessorTime;
+}
+
+/** Returns the verdict on the job of a lost worker. Throws if the submission is not to blame. */
+export function judgeLostWorker(
+  end: LostWorker,
+  { program, memoryMb, total }: WorkerSetup,
+): LostJob {
+  switch (end.why) {
+    case 'unstarted':
+      throw cannotStart('a worker', program, end.text);
+    case 'fault':
+      // This throws if the user's limits are too low, which may be the real cause.
+      checkUserLimits(OF_A_PROCESS);
+      throw restoreError(end);
+    case 'silent':
+      return hung(end);
+    case 'memory':
+      return outOfMemory(end, memoryMb);
+    case 'time':
+      return judgeSpentTime(total, end.time);
+    case 'foreign':
+      return crashed("the submission wrote to the grader's private pipe");
+    case 'gone':
+      return end.code === ABORTED ? outOfMemory(end, memoryMb) : exited(end);
+  }
+}
+
+function hung({ handler, wasAnnouncing }: LostWorker): LostJob {
+  const isLoading = wasAnnouncing && handler === null;
+  const text = isLoading
+    ? 'the submission never finishes loading'
+    : `${handler ?? 'a handler'} never returns`;
+  return { verdict: 'endless loop', text, handler, unfinished: 'killed' };
+}
+
+function outOfMemory({ handler }: LostWorker, memoryMb: number): LostJob {
+  const text = `${handler ?? 'the submission'} needs more than ${memoryMb} MB of memory`;
+  return { verdict: 'out of budget', text, handler, unfinished: 'killed' };
+}
+
+function exited(end: LostWorker): LostJob {
+  const signal = signalOf(end);
+  if (signal === null) return crashed(`the submission ended its process (exit code ${end.code})`);
+  if (signal === 'SIGKILL') checkContainer();
+  return crashed(`the system ended the submission's process twice (${signal})`);
+}
+
+function crashed(text: string): LostJob {
+  return { verdict: 'crashed', text, handler: null, unfinished: 'killed' };
+}
