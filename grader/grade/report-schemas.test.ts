@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { RunBlock } from '../run/report/blocks.ts';
 import { plainText } from '../run/report/plain-text.ts';
-import { LINES_MAX, shortBlocks } from './jobs.ts';
 import { parseMessage } from './message-schemas.ts';
+import { LINES_MAX, shortBlocks } from './report-limits.ts';
 import { blocks } from './report-schemas.ts';
 
 const step = { kind: 'step', n: 1, label: '#1', text: 'a' } as const;

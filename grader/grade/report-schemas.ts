@@ -6,7 +6,6 @@ import { TEXT_MAX } from '../base/text/shortened.ts';
 import { countLines, type RunBlock } from '../run/report/blocks.ts';
 import { LISTING_MAX } from '../run/report/listing.ts';
 import { QUOTED_MAX } from '../run/report/quoted-lines.ts';
-import { LINES_MAX, TABLE_MAX } from './jobs.ts';
 import {
   fieldsOf,
   lenient,
@@ -16,6 +15,7 @@ import {
   recordOf,
   textUpTo,
 } from './message-schemas.ts';
+import { LINES_MAX, TABLE_MAX } from './report-limits.ts';
 
 export const count = v.pipe(v.number(), v.minValue(0));
 export const text = textUpTo(TEXT_MAX);

@@ -6,9 +6,9 @@
 
 import * as v from 'valibot';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
-import { LINES_MAX } from './jobs.ts';
 import { fieldsOf, listOf } from './message-schemas.ts';
 import { SHORT_TEXT, type Task } from './reader-messages.ts';
+import { LINES_MAX } from './report-limits.ts';
 
 /** Refuses a text that is not a valid trace. */
 export const VALIDATE_TRACE: Task<{ readonly text: string }, true> = {

@@ -1,7 +1,8 @@
 /** Turns the result of an exercise into the description that reports show. This also runs in a browser. */
 
 import type { ExerciseResult } from '../formal/exercises/judge.ts';
-import { descriptionOf, type RunDescription, shortBlocks, TRACE_MAX } from '../grade/jobs.ts';
+import { descriptionOf, type RunDescription, TRACE_MAX } from '../grade/jobs.ts';
+import { shortBlocks } from '../grade/report-limits.ts';
 import { type RunBlock, sentence } from '../run/report/blocks.ts';
 import { untimedSteps } from '../run/report/short-run.ts';
 import { traceText } from '../trace/file.ts';

@@ -3,7 +3,8 @@
  * `describe` and `diagnose` on to `raft-runs.ts`.
  */
 import { excusing } from '../checkers/property.ts';
-import { type JobOf, type JobReport, NOTHING_EXPLAINED, shortLines } from '../grade/jobs.ts';
+import { type JobOf, type JobReport, NOTHING_EXPLAINED } from '../grade/jobs.ts';
+import { shortLines } from '../grade/report-limits.ts';
 import { scenarioIn } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import { newestLab } from '../run/search/newest-lab.ts';

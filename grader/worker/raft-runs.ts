@@ -4,14 +4,8 @@ import type { Message } from '../../skeleton/contract/index.ts';
 import type { Property } from '../checkers/property.ts';
 import { explained } from '../formal/conformance/explained.ts';
 import { brokenRule } from '../formal/conformance/unspecified.ts';
-import {
-  descriptionOf,
-  type JobOf,
-  type RunDescription,
-  shortBlocks,
-  shortLines,
-  TRACE_MAX,
-} from '../grade/jobs.ts';
+import { descriptionOf, type JobOf, type RunDescription, TRACE_MAX } from '../grade/jobs.ts';
+import { shortBlocks, shortLines } from '../grade/report-limits.ts';
 import { upToDifference } from '../run/determinism.ts';
 import { play, playOnce } from '../run/play.ts';
 import { firstDivergence } from '../run/replay.ts';

@@ -9,7 +9,7 @@ import { codeLines, raftCalls } from '../../diagnosis/code-lines.ts';
 import { withCrashLine } from '../../diagnosis/crash-line.ts';
 import { listingOf } from '../../diagnosis/listing.ts';
 import { type SuspectOptions, suspectOf } from '../../diagnosis/suspect.ts';
-import { shortBlocks, shortCode } from '../../grade/jobs.ts';
+import { shortBlocks, shortCode } from '../../grade/report-limits.ts';
 import type { RunBlock } from '../../run/report/blocks.ts';
 import type { ConsoleLines } from '../../run/report/console-lines.ts';
 import type { CodeReport } from '../../run/report/failure-text.ts';

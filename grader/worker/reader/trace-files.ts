@@ -5,7 +5,7 @@
 import { explanation, failureExplanation } from '../../formal/conformance/explanation.ts';
 import { Specification } from '../../formal/conformance/spec-query.ts';
 import { checkTrace } from '../../formal/conformance/trace-check.ts';
-import { shortLines } from '../../grade/jobs.ts';
+import { shortLines } from '../../grade/report-limits.ts';
 import { EXPLAIN_TRACE, VALIDATE_TRACE } from '../../grade/trace-file.ts';
 import type { Lab } from '../../run/lab.ts';
 import { actionLines } from '../../run/report/action-lines.ts';
