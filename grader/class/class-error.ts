@@ -9,3 +9,14 @@ export function refuseFolder(path: string): (error: NodeJS.ErrnoException) => ne
     throw new ClassError(`cannot write results to ${path} (${code}); name another folder`);
   };
 }
+
+/** Windows neither changes nor replaces a file that a spreadsheet has open. Other errors pass through. */
+export function refuseOpenFile(file: string, error: unknown): never {
+  const { code, syscall }: Partial<NodeJS.ErrnoException> = error instanceof Error ? error : {};
+  const isRenameDenied = syscall === 'rename' && (code === 'EPERM' || code === 'EACCES');
+  const isOpen = code === 'EBUSY' || isRenameDenied;
+  if (!isOpen) throw error;
+  throw new ClassError(
+    `cannot write ${file} (${code}); it may be open in a spreadsheet or another program. Close it, and run the command again, with --resume if it grades. No grade is lost`,
+  );
+}
