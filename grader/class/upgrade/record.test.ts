@@ -18,7 +18,7 @@ it.each([...RELEASES, ...COURSE_RELEASES.map((version) => `${version}-labs`)])(
     for (const text of texts) {
       const record = readRecord(text);
       expect(record).toMatchObject({ ...JSON.parse(text), version: RECORD_VERSION });
-      expect(JSON.stringify(readRecord(JSON.stringify(record)))).toBe(JSON.stringify(record));
+      expect(readRecord(JSON.stringify(record))).toEqual(record);
     }
   },
 );
