@@ -12,7 +12,8 @@ import type { Operation, Packet, RaftStatus } from '../../skeleton/contract/serv
 import type { KeyRequest, Reply } from './api.ts';
 import type { NamedWrite } from './named-clients.ts';
 import type { RealClient } from './real-clients.ts';
-import { type StoreLimit, type WaitingWrite, WriteQueue } from './write-queue.ts';
+import type { StoreLimit } from './store-gauge.ts';
+import { type WaitingWrite, WriteQueue } from './write-queue.ts';
 
 /** The parts of a server that a gateway needs. */
 export interface GatewayServer {

@@ -33,9 +33,9 @@ import { type ClientPool, homeOf, type RealClient } from './real-clients.ts';
 import { SLOWNESS } from './real-timer.ts';
 import type { RealRun, RecordedChange } from './recorded-run.ts';
 import { clock } from './recorder.ts';
+import { bytesAtMost } from './reservations.ts';
 import { type ChosenService, failureOf, openClients } from './service-choice.ts';
 import { Succession } from './succession.ts';
-import { bytesAtMost } from './write-queue.ts';
 
 export interface RealClusterOptions {
   /** The Raft. */

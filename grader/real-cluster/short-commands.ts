@@ -38,7 +38,7 @@ function isOperation(value: object): value is Operation {
 
 function operationText(operation: Operation): string {
   const { type, key } = operation;
-  // Only `write-queue.ts` uses the empty key.
+  // Only `store-gauge.ts` uses the empty key.
   if (key === '') return NO_OP;
   switch (type) {
     case 'get':

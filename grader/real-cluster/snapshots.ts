@@ -10,7 +10,7 @@ import { entriesBetween, lastIndex, snapshotIndex } from '../trace/log.ts';
 import type { Journal } from './disk/journal.ts';
 import { jsonBytes } from './disk/json-bytes.ts';
 import type { Host } from './host.ts';
-import type { StoreSize } from './write-queue.ts';
+import type { StoreSize } from './store-gauge.ts';
 
 export interface SnapshotsOptions {
   readonly raft: Pick<Host, 'state' | 'step'>;
