@@ -1,12 +1,10 @@
 /**
  * Fits the report of a failure into a terminal of any size.
  *
- * Each line of the report is folded into rows. The rows of the terminal then go to the lines in the order of their
- * importance: first to the headline, the place to look and the faulty step, and last to the other steps and the
- * closing.
+ * The report is cut into passages, such as a sentence or a step, and each is folded into rows. A passage belongs to one
+ * part of the report. {@link PRIORITIES} says in which order the parts get the rows of the terminal.
  */
 
-import { sum } from '../../base/sum.ts';
 import { firstRows, folded, type TerminalSize, widthOf } from '../../base/text/columns.ts';
 import { plainly } from '../../base/text/visible.ts';
 import { FAULTY_MARK, linesOf, MARGIN, type ReportLine } from './block-lines.ts';
@@ -14,23 +12,58 @@ import { isFaultyStep, type ReportBlock, sentence } from './blocks.ts';
 import { BLANK_LINE, type FailureDetails, reportParts } from './failure-text.ts';
 import { failureHeading, type Painter } from './terminal.ts';
 
+type PassagePart =
+  | 'heading'
+  /** The first line under the heading, if it says what has failed or where to look. */
+  | 'headline'
+  /** Any other first line. The report of "no progress" begins with the cause. */
+  | 'cause'
+  /** A later sentence that says what has failed or where to look. */
+  | 'key sentence'
+  /** The first line of code that is quoted. Its values belong to `lead`. */
+  | 'first quote'
+  | 'later quote'
+  /** The other lines above the steps. */
+  | 'lead'
+  | 'faulty step'
+  | 'step'
+  | 'blank line'
+  | 'closing';
+
 /** A line of the report, broken into rows. */
 interface FoldedLine extends ReportLine {
   readonly rows: readonly string[];
-  readonly block: ReportBlock;
 }
 
-/** Lines that are shown together or not at all, such as a step with its details. */
-type LineGroup = readonly FoldedLine[];
-
-interface FoldedReport {
-  readonly heading: readonly FoldedLine[];
-  readonly lead: readonly FoldedLine[];
-  readonly steps: readonly LineGroup[];
-  /** The faulty one of `steps`; empty if there is none. */
-  readonly faulty: LineGroup;
-  readonly closing: readonly LineGroup[];
+interface ReportPassage {
+  readonly part: PassagePart;
+  readonly lines: readonly FoldedLine[];
 }
+
+/** The rows that a passage gets in one turn, if that many are left. */
+type RowShare = 'one more row' | 'first line' | 'as many as fit' | 'all or none';
+
+/** The turns in which the rows are handed out. In each, the passages of these parts get their share. */
+const PRIORITIES: readonly (readonly [RowShare, ...PassagePart[]])[] = [
+  // Even a tiny terminal shows the beginning of each essential part.
+  ['one more row', 'headline', 'cause'],
+  ['one more row', 'faulty step'],
+  ['one more row', 'headline', 'key sentence'],
+  ['one more row', 'heading'],
+  ['one more row', 'first quote'],
+  // These parts are then completed. A part that is cut off ends with an ellipsis.
+  ['as many as fit', 'headline', 'cause'],
+  ['first line', 'faulty step'],
+  ['as many as fit', 'key sentence'],
+  ['as many as fit', 'lead', 'first quote'],
+  ['as many as fit', 'faulty step'],
+  ['as many as fit', 'heading'],
+  ['as many as fit', 'later quote'],
+  // The rest is never cut off.
+  ['all or none', 'step'],
+  ['all or none', 'closing'],
+  ['all or none', 'blank line'],
+];
 
 /**
  * Returns as much of a report as fits. With `Infinity` rows, that is the whole report.
@@ -43,44 +76,108 @@ export function fittedReport(
   paint: Painter,
   { keepsCommands = false } = {},
 ): readonly string[] {
-  const report = foldReport(failed, size.columns);
-  const { heading, lead, steps, faulty, closing } = report;
-  const granted = shareRows(size.rows, rankLines(report));
-  const lastShown = faulty.findLast((line) => granted.get(line));
-  return [heading, lead, ...steps, ...closing].flat().flatMap((line) => {
-    // If later lines of the faulty step are left out, an extra row makes `firstRows` end this line with an ellipsis.
-    const extraRow = line === lastShown && line !== faulty.at(-1) ? [''] : [];
-    const rows = firstRows([...line.rows, ...extraRow], { ...size, rows: granted.get(line) ?? 0 });
-    if (keepsCommands && rows.length > 0 && line.style === 'command') return [line.text];
-    if (line === heading[0] || line === faulty[0]) return rows.map((row) => paint('bold', row));
-    if (line.style === 'skipped') return rows.map((row) => paint('dim', row));
-    return line === lead[0] ? rows.map((row) => paint('red', row)) : rows;
+  const passages = foldReport(failed, size.columns);
+  const granted = shareRows(size.rows, passages);
+  return passages.flatMap((passage) => {
+    const shown = firstRows(rowsOf(passage), { ...size, rows: granted.get(passage) ?? 0 });
+    const rest = [...shown];
+    return passage.lines.flatMap((line, at) => {
+      const rows = rest.splice(0, line.rows.length);
+      if (keepsCommands && rows.length > 0 && line.style === 'command') return [line.text];
+      const style = styleOf(passage.part, line, at === 0);
+      return style === null ? rows : rows.map((row) => paint(style, row));
+    });
   });
 }
 
-function foldReport(failed: FailureDetails, columns: number): FoldedReport {
-  const fold = (block: ReportBlock): FoldedLine[] => foldBlock(block, columns);
-  const parts = reportParts(failed);
-  const stepBlocks = parts.steps.length === 0 ? [] : [BLANK_LINE, ...parts.steps, BLANK_LINE];
-  // A step stays whole. A table or a list can lose single lines.
-  const steps = stepBlocks.flatMap((block) =>
-    block.kind === 'step' ? [fold(block)] : fold(block).map((line) => [line]),
-  );
-  return {
-    heading: fold(sentence(failureHeading(failed))),
-    lead: parts.lead.flatMap(fold),
-    steps,
-    faulty: steps.flat().filter(({ block }) => isFaultyStep(block)),
-    closing: groupUnderSentences(parts.closing.flatMap(fold)),
+function rowsOf({ lines }: ReportPassage): readonly string[] {
+  return lines.flatMap(({ rows }) => rows);
+}
+
+function styleOf(
+  part: PassagePart,
+  line: ReportLine,
+  isFirstLine: boolean,
+): Parameters<Painter>[0] | null {
+  if (isFirstLine && (part === 'heading' || part === 'faulty step')) return 'bold';
+  if (line.style === 'skipped') return 'dim';
+  return part === 'headline' || part === 'cause' ? 'red' : null;
+}
+
+/** Hands out the rows of the terminal. Returns the number of rows that each passage gets. */
+function shareRows(
+  rows: number,
+  passages: readonly ReportPassage[],
+): ReadonlyMap<ReportPassage, number> {
+  const hasFaultyStep = passages.some(({ part }) => part === 'faulty step');
+  const granted = new Map<ReportPassage, number>();
+  let left = rows;
+  for (const [share, ...parts] of PRIORITIES) {
+    const inTurn = passages.filter(({ part }) => parts.includes(part));
+    // If there is a faulty step, the late steps matter more than the early ones.
+    if (hasFaultyStep && parts.includes('step')) inTurn.reverse();
+    for (const passage of inTurn) {
+      const before = granted.get(passage) ?? 0;
+      const wanted = rowsWanted(passage, share, before) - before;
+      if (share === 'all or none' && wanted > left) continue;
+      const more = Math.min(wanted, left);
+      granted.set(passage, before + more);
+      left -= more;
+    }
+  }
+  return granted;
+}
+
+/** Returns the number of rows that a passage should have after a turn. */
+function rowsWanted(passage: ReportPassage, share: RowShare, before: number): number {
+  const all = rowsOf(passage).length;
+  if (share === 'one more row') return Math.min(before + 1, all);
+  return share === 'first line' ? (passage.lines[0]?.rows.length ?? 0) : all;
+}
+
+/** Returns the passages of a report, from top to bottom. */
+function foldReport(failed: FailureDetails, columns: number): readonly ReportPassage[] {
+  const { lead, steps, closing } = reportParts(failed);
+  const stepBlocks = steps.length === 0 ? [] : [BLANK_LINE, ...steps, BLANK_LINE];
+  const closingLines = closing.flatMap((block) => foldBlock(block, columns));
+  return [
+    { part: 'heading', lines: foldBlock(sentence(failureHeading(failed)), columns) },
+    ...foldLead(lead, columns),
+    ...stepBlocks.flatMap((block) => foldStep(block, columns)),
+    ...groupUnderSentences(closingLines).map((lines) => ({ part: 'closing', lines }) as const),
+  ];
+}
+
+/** Each line of the lead is a passage of its own. */
+function foldLead(lead: readonly ReportBlock[], columns: number): readonly ReportPassage[] {
+  const firstQuoteAt = lead.findIndex(({ kind }) => kind === 'quote');
+  const partOf = (block: ReportBlock, blockAt: number, lineAt: number): PassagePart => {
+    const isKeySentence = block.kind === 'sentence' && block.role !== undefined;
+    if (blockAt === 0 && lineAt === 0) return isKeySentence ? 'headline' : 'cause';
+    if (isKeySentence) return 'key sentence';
+    if (block.kind === 'quote' && blockAt > firstQuoteAt) return 'later quote';
+    return blockAt === firstQuoteAt && lineAt === 0 ? 'first quote' : 'lead';
   };
+  return lead.flatMap((block, blockAt) =>
+    foldBlock(block, columns).map((line, lineAt) => {
+      return { part: partOf(block, blockAt, lineAt), lines: [line] };
+    }),
+  );
+}
+
+/** A step is one passage. A table or a list has one for each line, so that it can lose single lines. */
+function foldStep(block: ReportBlock, columns: number): readonly ReportPassage[] {
+  const lines = foldBlock(block, columns);
+  if (block.kind === 'step') return [{ part: block.isFaulty ? 'faulty step' : 'step', lines }];
+  return lines.map((line) => ({ part: line.text === '' ? 'blank line' : 'step', lines: [line] }));
 }
 
 function foldBlock(block: ReportBlock, columns: number): FoldedLine[] {
   return linesOf(block).map((line, at) => {
     const text = plainly(line.text);
-    if (widthOf(text) <= columns) return { ...line, text, rows: [text], block };
+    if (widthOf(text) <= columns) return { ...line, text, rows: [text] };
     const hasMark = at === 0 && isFaultyStep(block);
-    return { ...line, text, rows: (hasMark ? foldMarked : folded)(text, columns), block };
+    return { ...line, text, rows: (hasMark ? foldMarked : folded)(text, columns) };
   });
 }
 
@@ -92,7 +189,7 @@ function foldMarked(text: string, columns: number): readonly string[] {
 }
 
 /** Groups each sentence with the lines under it, such as a command. An empty line stands alone. */
-function groupUnderSentences(lines: readonly FoldedLine[]): readonly LineGroup[] {
+function groupUnderSentences(lines: readonly FoldedLine[]): readonly (readonly FoldedLine[])[] {
   const groups: FoldedLine[][] = [];
   for (const line of lines) {
     const last = groups.at(-1);
@@ -100,61 +197,4 @@ function groupUnderSentences(lines: readonly FoldedLine[]): readonly LineGroup[]
     else groups.push([line]);
   }
   return groups;
-}
-
-/** Puts the lines of a report in the order of their importance. */
-function rankLines({ heading, lead, steps, faulty, closing }: FoldedReport): RowClaims {
-  // The headline is not always the first line: the report of "no progress" begins with the cause.
-  const keyLines = lead.filter(({ block }) => block.kind === 'sentence' && block.role);
-  const essential = [...lead.slice(0, 1), ...faulty.slice(0, 1), ...keyLines];
-  // Of the quoted lines of code, the first matters most, and then its values.
-  const quoted = lead.filter(({ block }) => block.kind === 'quote');
-  const laterQuotes = quoted.filter(({ block }) => block !== quoted[0]?.block);
-  const blankLines = steps.filter(([head]) => head?.text === '');
-  const stepTexts = steps.filter((step) => !blankLines.includes(step));
-  // If there is a faulty step, the late steps matter more than the early ones.
-  const stepsByImportance = faulty.length > 0 ? stepTexts.toReversed() : stepTexts;
-  return {
-    firstRowOnly: [...essential, ...heading, ...quoted.slice(0, 1)],
-    asFarAsFits: [
-      ...essential,
-      ...lead.filter((line) => !laterQuotes.includes(line)),
-      ...faulty,
-      ...heading,
-      ...laterQuotes,
-    ],
-    allOrNothing: [...stepsByImportance, ...closing, ...blankLines],
-  };
-}
-
-/** The lines of a report, in the order in which they get rows. */
-interface RowClaims {
-  /** Each gets its first row. */
-  readonly firstRowOnly: readonly FoldedLine[];
-  /** Each gets as many of its rows as are left. */
-  readonly asFarAsFits: readonly FoldedLine[];
-  /** Each group gets all its rows, or none. */
-  readonly allOrNothing: readonly LineGroup[];
-}
-
-/** Hands out the rows of the terminal. Returns the number of rows that each line gets. */
-function shareRows(
-  rows: number,
-  { firstRowOnly, asFarAsFits, allOrNothing }: RowClaims,
-): Map<FoldedLine, number> {
-  const granted = new Map<FoldedLine, number>();
-  let left = rows;
-  const missing = (line: FoldedLine): number => line.rows.length - (granted.get(line) ?? 0);
-  const grant = (line: FoldedLine, most = Infinity): void => {
-    const more = Math.min(missing(line), most, left);
-    granted.set(line, (granted.get(line) ?? 0) + more);
-    left -= more;
-  };
-  for (const line of firstRowOnly) grant(line, 1);
-  for (const line of asFarAsFits) grant(line);
-  for (const group of allOrNothing) {
-    if (sum(group.map(missing)) > left) continue;
-    for (const line of group) grant(line);
-  }
-  return granted;
 }
