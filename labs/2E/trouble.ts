@@ -175,6 +175,7 @@ export const trouble = scenarios(defaults, {
   },
   '2E.22': {
     name: 'removed-server-keeps-calling',
+    points: 2,
     title: 'A server that does not know of its removal deposes no leader',
     story: `A follower is partitioned, and then removed. After the partition heals, it gets no heartbeats, so it starts
       one election after another. The leader has a majority, and must remain leader of its term. This also holds when

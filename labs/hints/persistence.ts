@@ -83,6 +83,7 @@ export const persistenceHints: readonly Hint[] = [
       'The log is persisted only if its length changed. A replaced entry can leave the length as it was.',
       'The shortened log and the new entries are persisted in two writes.',
       'The acknowledgement comes before the write.',
+      'A write or the restart cuts a long log, a long command or a large term.',
     ],
   },
   {

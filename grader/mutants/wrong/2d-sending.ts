@@ -153,4 +153,14 @@ export const mutants2DSending = mutantsOf('2D', {
       ),
     ],
   },
+  'large-snapshot-is-not-sent': {
+    story: `A leader drops every message of more than 65,535 characters. A follower that needs a larger snapshot never
+      catches up.`,
+    source: '§7',
+    edits: change.replication(
+      'if (snapshot !== null && isGone) {',
+      `if (isGone && JSON.stringify(snapshot).length > 0xffff) return { type: 'note', text: 'too large' };
+  if (snapshot !== null && isGone) {`,
+    ),
+  },
 });

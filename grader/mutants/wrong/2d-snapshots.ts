@@ -324,4 +324,11 @@ export const mutants2DSnapshots = mutantsOf('2D', {
       'lastIncludedIndex: index, lastIncludedTerm: lastIncludedTerm & 0xffff, servers',
     ),
   },
+  'falsy-data-is-no-snapshot': {
+    story: `A restarted server tests the data of its snapshot to see whether it has one. If the data is 0, false, null or
+      an empty string, the state machine starts empty, and never gets the discarded entries.`,
+    source: 'JavaScript',
+    breaksSafety: true,
+    edits: change.restart('saved.snapshot === null ? []', '!saved.snapshot?.data ? []'),
+  },
 });

@@ -245,6 +245,38 @@ export const mutants2EMajorities = mutantsOf('2E', {
 const known = new Map<number, readonly ServerId[]>();`,
     ),
   },
+  'looks-back-five-hundred-entries': {
+    story: `A server looks for its configuration only in the last 500 entries. After more commands than that, it counts
+      by the first configuration again.`,
+    source: 'dissertation §4.1',
+    breaksSafety: true,
+    edits: change.configuration(
+      "if (payload?.kind === 'config') return",
+      "if (payload?.kind === 'config' && index - configurationIndex(s, index) < 500) return",
+    ),
+  },
+  'configuration-needs-a-higher-index': {
+    story: `A follower ignores a configuration whose index is not above that of its last one, even if it replaces that
+      one. It counts by the configuration before both.`,
+    source: 'one of the two causes in camunda/camunda#57393',
+    breaksSafety: true,
+    edits: [
+      importing('replication', 'configurationIndex', 'configuration'),
+      change.replication(
+        'return commitTo(log === s.log ? s : { ...s, log }, commitIndex);',
+        `const at = configurationIndex({ ...s, log }, baseIndex(s) + log.length);
+  const isIgnored = !complete && at >= firstMissing && at <= configurationIndex(s, lastIndex(s));
+  const ignored = isIgnored ? { at, term: termAt({ ...s, log }, at) } : (s.ignored ?? null);
+  return commitTo(log === s.log ? s : { ...s, log, ignored }, commitIndex);`,
+      ),
+      change.configuration(
+        "if (payload?.kind === 'config') return",
+        `const at = configurationIndex(s, index);
+  if (s.ignored?.at === at && s.ignored.term === entryAt(s, at)?.term) return configurationAt(s, at - 1, env);
+  if (payload?.kind === 'config') return`,
+      ),
+    ],
+  },
 
   // Messages from servers outside the configuration.
   'removed-server-deposes-leaders': {

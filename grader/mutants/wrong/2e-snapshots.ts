@@ -1,5 +1,5 @@
 /** Mutants of lab 2E: snapshots in a cluster whose configuration changes. */
-import { change, mutantsOf } from '../mutant.ts';
+import { change, importing, mutantsOf } from '../mutant.ts';
 
 export const mutants2ESnapshots = mutantsOf('2E', {
   'snapshot-of-itself-only': {
@@ -160,5 +160,47 @@ export const mutants2ESnapshots = mutantsOf('2E', {
   const servers = discarded.findLast(({ payload }) => payload.kind === 'config')?.payload.servers ?? snapshot.servers;
   return { ...s, snapshot: { ...snapshot, servers }, log, commitIndex`,
     ),
+  },
+  'acknowledged-snapshot-is-never-repeated': {
+    story: `A leader remembers that a server has acknowledged its snapshot, and sends it only later entries. If that server
+      is removed, loses its log and is added again, it rejects them until the leader takes the next snapshot.`,
+    source: 'atomix/atomix#1069',
+    edits: [
+      change.snapshot(
+        'return advance(s, m, env);',
+        'return advance({ ...s, installed: { ...s.installed, [m.from]: m.matchIndex } }, m, env);',
+      ),
+      change.replication(
+        'const isGone =',
+        `const hasIt = nextIndexOf(s, to) <= baseIndex(s) && s.installed?.[to] >= baseIndex(s);
+  if (hasIt) s = { ...s, nextIndex: { [to]: baseIndex(s) + 1 } };
+  const isGone =`,
+      ),
+    ],
+  },
+  'refuses-a-snapshot-without-itself': {
+    story: `A server ignores a snapshot whose configuration does not include it. A new server cannot catch up until the
+      leader takes the next snapshot.`,
+    source: 'tikv/raft-rs#472, where the application must take that snapshot',
+    edits: change.snapshot(
+      'const follower = followLeader',
+      'if (!m.snapshot.servers.includes(env.id)) return { state: s, effects: persistIfChanged(state, s) };\n  const follower = followLeader',
+    ),
+  },
+  'covered-change-outlives-a-snapshot': {
+    story: `A snapshot replaces a log that has an uncommitted configuration before the snapshot's last index. The follower
+      keeps that configuration, and can win an election among the wrong servers.`,
+    source: 'databendlabs/openraft#1808',
+    breaksSafety: true,
+    edits: [
+      importing('snapshot', 'configurationIndex', 'configuration'),
+      change.snapshot(
+        'return { ...s, snapshot, log, commitIndex',
+        `const at = configurationIndex(s, baseIndex(s) + s.log.length);
+  const isCovered = !retains && at > s.commitIndex && at <= lastIncludedIndex;
+  const { servers } = isCovered ? s.log[at - baseIndex(s) - 1].payload : snapshot;
+  return { ...s, snapshot: { ...snapshot, servers }, log, commitIndex`,
+      ),
+    ],
   },
 });

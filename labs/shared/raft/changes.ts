@@ -24,7 +24,7 @@ export function leaderAmong(world: World, servers: readonly ServerId[]): ServerI
 }
 
 /** Goal: an attempt succeeds. It is repeated for 30 seconds. */
-function keepTrying<T>(world: World, what: string, attempt: () => T | null | false): T {
+export function keepTrying<T>(world: World, what: string, attempt: () => T | null | false): T {
   const until = world.now + PATIENCE_MS;
   while (world.now < until) {
     const result = attempt();
