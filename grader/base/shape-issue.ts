@@ -8,7 +8,7 @@ import { shortened } from './text/shortened.ts';
  *
  * @param refuse - Makes the error to throw from a text such as "`lists[0]` has no field `rows`".
  */
-export function checkShape<Shape extends v.GenericSchema>(
+export function requireShape<Shape extends v.GenericSchema>(
   shape: Shape,
   value: unknown,
   refuse: (problem: string) => Error,

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { isRecord } from '../../base/objects.ts';
 import { JsonError, readJson } from '../../base/saved-json.ts';
-import { checkShape } from '../../base/shape-issue.ts';
+import { requireShape } from '../../base/shape-issue.ts';
 import { visible } from '../../base/text/visible.ts';
 import { ClassError } from '../class-error.ts';
 import { COUNT, PERSON } from '../stored-shapes.ts';
@@ -139,7 +139,7 @@ export function parseTermFacts(content: Uint8Array, file: string): TermFacts {
   }
   if (isRecord(document) && Number(document['version']) > VERSION)
     throw new ClassError(`${file} is from a newer version of the kit; update the kit`);
-  return checkShape(FACTS, document, refuse);
+  return requireShape(FACTS, document, refuse);
 }
 
 export function formatTermFacts(facts: TermFacts): string {

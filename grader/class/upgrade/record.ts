@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { isRecord } from '../../base/objects.ts';
-import { checkShape } from '../../base/shape-issue.ts';
+import { requireShape } from '../../base/shape-issue.ts';
 import { readExportNames } from '../intake/export-names.ts';
 import { isDefaultGroup } from '../intake/moodle-groups.ts';
 import { isOfUnknownGroup } from '../intake/partners.ts';
@@ -39,10 +39,10 @@ export function readRecord(text: string): SubmissionRecord {
     const known = `this kit reads versions 1 to ${RECORD_VERSION}`;
     throw new Error(`its submission.json has the version ${version}; ${known}`);
   }
-  const record = upgrade(checkShape(STORED_SHAPE, { version, ...fields }, refuse), CHAIN);
+  const record = upgrade(requireShape(STORED_SHAPE, { version, ...fields }, refuse), CHAIN);
   // Among several attempts, only the best one has the people.
   const owners = record.attempts !== undefined && { people: record.people ?? [] };
-  return checkShape(RECORD_SHAPE, { ...record, ...owners }, refuse);
+  return requireShape(RECORD_SHAPE, { ...record, ...owners }, refuse);
 }
 
 /**
