@@ -63,6 +63,7 @@ it.each([
   ['2026年11月30日 下午 11:15', 'unknown notation or language'],
   ['30. listopada 2026., 10:00', 'unknown notation or language'],
   ['2026-11-30 10:00 Europe/Bonn', 'the unknown time zone Europe/Bonn'],
+  ['46356.8854166667', "is a spreadsheet's number for a date; format the column"],
   ['yesterday Z', 'unknown notation or language'],
 ])('does not guess what %s means', (text, says) => {
   expect(() => readTime(text, '+01:00')).toThrow(says);

@@ -69,6 +69,9 @@ const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b|Uhr\b)?/i;
 /** A time of day such as `22.15` or `22h15`, after a date. */
 const OTHER_CLOCK = /(?<=^[^:]*\d{4}\b[^:]*\s)(\d\d?)[.h](\d\d)(?:\.(\d\d))?(?![\d.:])/;
 
+/** A spreadsheet keeps a time as the days since 1900, and saves that number if the cell has no format for dates. */
+const DAY_NUMBER = /^[45]\d{4}([.,]\d+)?$/;
+
 const TIME_LENGTH_MAX = 200;
 const UNKNOWN = 'is in an unknown notation or language';
 
@@ -195,6 +198,10 @@ function partsOf(text: string): {
   readonly name: string | undefined;
 } {
   if (text.length > TIME_LENGTH_MAX) refuse(text, UNKNOWN);
+  if (DAY_NUMBER.test(text)) {
+    const advice = 'format the column as dates with times, and save the list again';
+    refuse(text, "is a spreadsheet's number for a date", advice);
+  }
   const { time, name } = splitZone(text);
   if (name !== undefined && offsetIn(name, 0) === null) refuse(text, unknownZone(name));
   const usual = time.replace(
