@@ -52,7 +52,13 @@ export interface SkippedRow {
  * @throws ClassError if the list names nobody, or can be read in several ways.
  */
 export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): ClassList {
-  const layout = layoutOf(table, namedColumns(choice));
+  const list = peopleIn(layoutOf(table, namedColumns(choice)), choice);
+  if (list.students.length === 0) throw new ClassError(whyEmpty(list));
+  return list;
+}
+
+/** Like {@link classListOf}, for a table whose headings have been found. The result can have no students. */
+export function peopleIn(layout: ListLayout, choice: ColumnChoice = new Map()): ClassList {
   const fields = fieldsOf(layout, choice);
   checkUncalculated(layout, fields, choice);
   const rows = layout.body.map((row) => studentIn(row, fields));
@@ -62,7 +68,6 @@ export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): 
     ...rows.filter((one) => 'reason' in one),
   ].sort((one, other) => one.row.line - other.row.line);
   const list = { layout, fields, students, skipped };
-  if (students.length === 0) throw new ClassError(whyEmpty(list));
   checkFormulas(list);
   checkAddresses(list);
   checkIds(list);

@@ -5,7 +5,7 @@
  * `=80`, but a spreadsheet removes both signs.
  */
 import { ClassError } from '../class-error.ts';
-import { classListOf } from './class-list.ts';
+import { peopleIn } from './class-list.ts';
 import { columnsOf } from './columns.ts';
 import { folded, meaningOf } from './headings.ts';
 import { type ListLayout, layoutOf } from './layout.ts';
@@ -75,7 +75,7 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
       `${table.file}, line ${unsplit.line}: separate the cells like the headings`,
     );
   if (layout.body.length === 0) return [];
-  const { students, fields } = classListOf(table);
+  const { students, fields } = peopleIn(layout);
   // A column such as `Student` can mix logins, numbers and names.
   const isMixed = [...fields].every(
     ([field, { heading }]) => field === 'submitted' || meaningOf(heading)?.kind === 'id',
@@ -91,7 +91,7 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
     const refuse = (problem: string): never => {
       throw new ClassError(`${source}: ${problem}`);
     };
-    const person = people.get(line) ?? refuse('no student is named; add a login');
+    const person = people.get(line) ?? refuse('no student is named; write a login under "student"');
     const { [labAt]: name = '', [reasonAt]: reason = '' } = cells;
     const lab =
       labs.find((id) => folded(id) === folded(name).replace(/^lab/, '')) ??
