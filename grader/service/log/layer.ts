@@ -5,7 +5,7 @@
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Stream } from '../../sim/random.ts';
 import type { Weather } from '../../trace/event.ts';
-import type { LogChangeEvent, LogOutput, ServerLog } from '../event.ts';
+import type { LogChangeEvent, LogOutput, LogSummary, ServerLog } from '../event.ts';
 import type { ReplicatedLog } from '../host/log.ts';
 import type { LogAction, ServiceRun } from '../schedule.ts';
 
@@ -29,6 +29,8 @@ export interface LogLayer {
   logOf(server: ServerId): ReplicatedLog;
   /** The present status and entries of a server. */
   stateOf(server: ServerId): ServerLog;
+  /** Like `stateOf`, but cheap, because a search asks at each step. */
+  summaryOf(server: ServerId): LogSummary;
   restart(server: ServerId): void;
   crash(server: ServerId): void;
   linksChanged(): void;

@@ -18,7 +18,7 @@ import { CALM } from '../../sim/network.ts';
 import type { Stream } from '../../sim/random.ts';
 import type { RunInfo, StepEvent, TraceEvent, Weather } from '../../trace/event.ts';
 import { snapshotIndex } from '../../trace/log.ts';
-import type { ServerLog } from '../event.ts';
+import type { LogSummary, ServerLog } from '../event.ts';
 import { outputsOf, type ReplicatedLog, statusOf } from '../host/log.ts';
 import type { ServiceOptions } from '../scenario.ts';
 import type { LayerParts, LogLayer } from './layer.ts';
@@ -107,6 +107,11 @@ export class RaftLayer implements LogLayer {
     const { state } = this.#machine(server);
     if (state === null) return { ...BEFORE_START, snapshotIndex: 0, entries: [] };
     return { ...statusOf(state, null), snapshotIndex: snapshotIndex(state), entries: state.log };
+  }
+
+  summaryOf(server: ServerId): LogSummary {
+    const { entries, ...rest } = this.stateOf(server);
+    return { ...rest, lastIndex: rest.snapshotIndex + entries.length };
   }
 
   restart(server: ServerId): void {

@@ -1,5 +1,6 @@
 /** The links between the nodes of a run: a partition, and single links that are cut or held. */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Link } from '../../trace/event.ts';
 import type { LinkAction, LinkState } from '../schedule.ts';
 
 /** The side of a server that is in no group. */
@@ -19,6 +20,16 @@ export class NodeLinks {
     if (from === to) return 'open';
     if (this.#sides.size > 0 && this.#areApart(from, to)) return 'cut';
     return this.#states.size === 0 ? 'open' : (this.#states.get(from)?.get(to) ?? 'open');
+  }
+
+  /** Returns the cut links between these nodes. It skips most pairs, because a run can have hundreds of clients. */
+  cutAmong(nodes: readonly string[]): readonly Link[] {
+    const mayBeCut = (from: string): boolean => this.#sides.has(from) || this.#states.has(from);
+    return nodes
+      .filter(mayBeCut)
+      .flatMap((from) =>
+        nodes.filter((to) => this.stateOf(from, to) === 'cut').map((to): Link => [from, to]),
+      );
   }
 
   change(action: LinkAction): void {

@@ -44,16 +44,7 @@ export class ServerNode extends SimulatedNode implements ServiceView {
   }
 
   get log(): ServiceView['log'] {
-    const { role, currentTerm, leaderId, commitIndex, snapshotIndex, entries } =
-      this.parts.log.stateOf(this.id);
-    return {
-      role,
-      currentTerm,
-      leaderId,
-      commitIndex,
-      snapshotIndex,
-      lastIndex: snapshotIndex + entries.length,
-    };
+    return this.parts.log.summaryOf(this.id);
   }
 
   start(): void {

@@ -1,7 +1,6 @@
 /** The servers, clients, links and log of a run, and the meaning of each action. Time does not pass here. */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import type { Link } from '../../trace/event.ts';
 import type { LogChangeEvent, SurroundingsEvent } from '../event.ts';
 import { IdealLayer } from '../log/ideal-layer.ts';
 import type { LayerParts, LogLayer } from '../log/layer.ts';
@@ -126,10 +125,7 @@ export class ServiceSystem implements NodeParts {
     const n = eventLog.nextNumber();
     if (!eventLog.isRecording) return;
     const ids = [...this.servers, ...this.clients.filter(({ isUp }) => isUp)].map(({ id }) => id);
-    const cut = ids.flatMap((from) =>
-      ids.filter((to) => this.isCut(from, to)).map((to): Link => [from, to]),
-    );
-    eventLog.add({ kind: 'world', n, at: eventLog.at, action, cut });
+    eventLog.add({ kind: 'world', n, at: eventLog.at, action, cut: this.links.cutAmong(ids) });
   }
 
   /** Delivers or drops a packet. One that has arrived can be delivered again, but no longer dropped. */
