@@ -57,3 +57,9 @@ export const asInLab3B: readonly Edit[] = [
   ),
   inService.batches('if (s.isProposing || !isWanted)', 'if (!isWanted)'),
 ];
+
+/** Gives a service of lab 3A or 3B its batches back: a leader proposes the next one when the previous one is applied. */
+export const oneBatchAtATime = inService.batches(
+  'if (!isWanted)',
+  'if (s.isProposing || !isWanted)',
+);

@@ -8,11 +8,12 @@ import { mutants3A } from './wrong/3a-sessions.ts';
 import { mutants3B } from './wrong/3b-leaders.ts';
 import { mutants3C } from './wrong/3c-memory.ts';
 import { mutants3D } from './wrong/3d-reads.ts';
-import { reported3B, reported3C, reported3D } from './wrong/reported-services.ts';
+import { reported3A, reported3B, reported3C, reported3D } from './wrong/reported-services.ts';
 
 /** The wrong services, by lab. Their edits apply after those of {@link hostOf}. */
 export const wrongServices: readonly Mutant[] = [
   ...mutants3A,
+  ...reported3A,
   ...mutants3B,
   ...reported3B,
   ...mutants3C,

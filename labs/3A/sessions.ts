@@ -122,6 +122,7 @@ export const sessions = serviceScenarios(defaults, {
     title: 'A session lasts for hundreds of operations, and through a long silence',
     story: `One client misses a reply and stays away, while forty others come and one of them writes 300 times. The
       absent client's retry must still be recognized. Nothing limits the sessions in this lab.`,
+    points: 4,
     seeds: 1,
     play(stage, world) {
       const [absent, busy] = [stage.regular(), stage.regular()];
@@ -138,6 +139,7 @@ export const sessions = serviceScenarios(defaults, {
     title: 'Four clients work on a network that loses, repeats and delays packets',
     story: `A fifth of all packets is lost, a fifth arrives twice, and some arrive seconds late. All clients use the
       same two keys. One order of all operations must explain every reply.`,
+    points: 4,
     play(stage, world) {
       const clients = [stage.client(), stage.client(), stage.client(), stage.client()];
       world.weather({ loss: 0.2, duplicate: 0.2, late: 0.1 });

@@ -5,7 +5,7 @@ import {
   serviceCluster,
   serviceScenarios,
 } from '../shared/service/scenarios.ts';
-import { append, cas, get, put, remove } from '../shared/service/stage.ts';
+import { append, cas, get, LONG_TEXT, put, remove } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'safety',
@@ -44,9 +44,10 @@ export const store = serviceScenarios(defaults, {
     name: 'any-string',
     title: 'Keys and values can be any strings',
     story: `Some keys look like numbers, or like names that a language reserves. Each is a key of its own. The empty
-      string is a key and a value: it is not the same as \`null\`.`,
+      string is a key and a value: it is not the same as \`null\`. Keys and values can also be very long.`,
     play(stage) {
-      const client = stage.client();
+      // The delete comes first, because a get of an inherited name can crash the service before any output is wrong.
+      const client = stage.client().does(remove('valueOf'));
       for (const [one, other] of AWKWARD_KEYS) {
         client.does(get(one), append(one, 'a'), cas(other, null, 'b'), get(one), remove(other));
       }
@@ -59,7 +60,8 @@ export const store = serviceScenarios(defaults, {
       // No append follows, because the length of this value depends on the language.
       const wide = '\u00e9\u{1f6f6}';
       client.does(put('x', wide), get('x'), cas('x', 'a', 'b'), cas('x', wide, wide));
-      client.does(put('x', 'long'.repeat(300)), append('x', 'er'));
+      client.does(put('x', LONG_TEXT), append('x', 'er'), cas('x', LONG_TEXT, 'a'), get('x'));
+      client.does(remove('x'), put(`${LONG_TEXT}er`, 'a'), get(`${LONG_TEXT}est`));
     },
   },
   '3A.4': {

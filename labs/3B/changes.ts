@@ -183,6 +183,7 @@ export const changes = serviceScenarios(defaults, {
     title: 'No server answers from a store that may be out of date',
     story: `The leader is partitioned, and the others overwrite a value. Then a get and a cas reach the old leader.
       Neither would change its store, but both must go through the log: only a commit shows that a server still leads.`,
+    points: 4,
     play(stage) {
       const [reader, swapper, writer] = take(3, stage.regulars(3));
       writer.does(put('x', 'old'));
@@ -199,7 +200,7 @@ export const changes = serviceScenarios(defaults, {
     title: 'Store and sessions survive a restart of all servers',
     story: `A write is committed, its reply is lost, and all servers restart. A service has no disk: it starts empty,
       and Raft applies the log again. That must rebuild the same store and the same sessions.`,
-    points: 5,
+    points: 3,
     play(stage, world) {
       const client = stage.regular();
       for (const value of 'ab') {

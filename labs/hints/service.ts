@@ -46,13 +46,14 @@ const oneServer: readonly Hint[] = [
     ],
   },
   {
-    about: ['3A.4', '3A.8', '3A.9', '3A.10', '3A.13'],
+    about: ['3A.4', '3A.8', '3A.9', '3A.10', '3A.13', '3A.16'],
     read: '§8 on serial numbers; dissertation §6.3',
     lookAt: ['execute', 'call', 'timeout'],
     mistakes: [
       'A retry gets a new number, or a new call keeps the old one.',
       'The service has one last number for all clients, instead of one for each.',
       'The check for duplicates is only in `receive`, and both copies are in the log before either is applied.',
+      'The sessions or the store have a fixed size, or two keys with the same hash share a value.',
       'A duplicate gets no reply, or one that is computed from the current value.',
       'The session is updated only if the store has changed, so a failed cas can run again.',
       {
@@ -70,6 +71,18 @@ const oneServer: readonly Hint[] = [
       'The service detects only an equal number, so an older request runs again.',
       'The client accepts any reply, without comparing its number with that of the open call.',
       'The client still counts the call as open after it has returned, so a second copy of the reply returns again.',
+    ],
+  },
+  {
+    about: ['3A.17', '3B.17', '3B.18'],
+    read: '"Progress" in the handout of lab 3A',
+    lookAt: ['receive', 'timeout', 'receiveReply'],
+    mistakes: [
+      'Each request arms the timer of a batch again, so it never fires while requests keep coming.',
+      'Waiting requests are not served in the order of their arrival.',
+      'The client takes only the reply to its last attempt, or only from the server that it has asked last.',
+      'The client gives up after many hints, or stops asking a server that was silent.',
+      'A count of open proposals includes those of an earlier term.',
     ],
   },
   {
@@ -133,12 +146,12 @@ const replication: readonly Hint[] = [
 
 const memory: readonly Hint[] = [
   {
-    about: ['3C.1', '3C.7', '3C.8', '3C.16', '3C.17', 'bounded'],
+    about: ['3C.1', '3C.7', '3C.8', '3C.16', '3C.17', '3C.21', 'bounded'],
     read: '"What is required" in the handout of lab 3C',
     lookAt: ['apply', 'execute', 'statusChanged', 'restore'],
     mistakes: [
       'Only the leader takes snapshots, or the path for a no-op or a duplicate skips the check.',
-      'A server puts off its snapshot while a proposal is open, and that proposal was lost.',
+      'A server puts off its snapshot while a proposal is open. Under load one always is, and a lost one stays open.',
       'A session keeps all outputs, or a table keeps requests that are answered.',
       'A request waits until its own entry is applied, but that entry was replaced, or a snapshot covers it.',
       'A list or a map gains an item for each term, timeout or retry.',
@@ -148,17 +161,18 @@ const memory: readonly Hint[] = [
     ],
   },
   {
-    about: ['3C.2', '3C.3', '3C.4', '3C.5'],
+    about: ['3C.2', '3C.3', '3C.4', '3C.5', '3C.19'],
     read: '§7 with Figure 12',
     lookAt: ['apply', 'restore'],
     mistakes: [
       'The snapshot has the store, but not the sessions with their outputs.',
       'The data is from before the entry, or the index is `commitIndex` instead of the applied one.',
       '`restore` merges the snapshot into the old store, or does not set `lastApplied`.',
+      'A format of your own for snapshots fails with no keys, with many, or with unusual strings.',
     ],
   },
   {
-    about: ['3C.9', '3C.10', '3C.11', 'gives-up-only-if-evicted'],
+    about: ['3C.9', '3C.10', '3C.11', '3C.20', 'gives-up-only-if-evicted'],
     read: 'step 4 in the handout of lab 3C; dissertation Figure 6.1',
     lookAt: ['execute', 'receiveReply'],
     mistakes: [
@@ -167,6 +181,8 @@ const memory: readonly Hint[] = [
       'A session is known only by its client, so a late registration makes old writes valid again.',
       'After "expired", the client repeats the write in a new session, or keeps the old session for its next write.',
       'A repeated registration replaces the session that the client uses, or takes a second place.',
+      'The id of a new session comes from the sessions that are left, so an evicted one can get its id again.',
+      'After giving up, the client uses a number again, so a late reply ends its next call.',
     ],
   },
   {
@@ -196,6 +212,8 @@ const reads: readonly Hint[] = [
       'A read compares `lastApplied` with a term, and not with an index.',
       'A lost question is never repeated, and its round blocks all later reads.',
       'A read that arrives during a round replaces the waiting one, or goes through the log.',
+      'A round answers only one of its reads, or a timeout replaces it before its confirmations can arrive.',
+      'Writes wait until no round is open.',
     ],
   },
   {
@@ -221,6 +239,8 @@ const reads: readonly Hint[] = [
     mistakes: [
       'A new leader notes its `commitIndex` before it has applied an entry of its present term.',
       'The read is answered as soon as it is confirmed, although `lastApplied` is below the noted index.',
+      'A read shares an index that was noted before it arrived.',
+      '`restore` counts as an entry of the current term.',
       'A follower answers from its own store.',
     ],
   },

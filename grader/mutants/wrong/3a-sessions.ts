@@ -1,6 +1,6 @@
 /** Wrong services of lab 3A: the store, the retries of a client, and sessions. */
 import { mutantsOf } from '../mutant.ts';
-import { inService, LINES } from '../service-edits.ts';
+import { inService, LINES, oneBatchAtATime } from '../service-edits.ts';
 
 const retries = 'return attempt(s, env);';
 
@@ -170,5 +170,72 @@ export const mutants3A = mutantsOf('3A', {
       'old !== operation.expected',
       'lookup(store, operation.key) !== operation.expected',
     ),
+  },
+  'keeps-128-sessions': {
+    story: `The service has room for 128 sessions, whatever env.limits says. It executes the retry of an evicted client
+      again.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions(
+      'const sessions = withKey(r.sessions, client,',
+      `const hasRoom = session.number > 0 || sizeOf(r.sessions) < 128;
+      const sessions = withKey(hasRoom ? r.sessions : evictOldest(r.sessions), client,`,
+    ),
+  },
+  'long-value-is-cut': {
+    story: `The store keeps only the first 65,535 characters of a value.`,
+    source: 'the contract, `Operation`',
+    edits: inService.store(
+      'lookup(store, key) ?? null',
+      'lookup(store, key)?.slice(0, 65535) ?? null',
+    ),
+  },
+  'newest-request-goes-first': {
+    story: `The server proposes one request at a time, and takes the newest. While other clients keep it busy, an older
+      request waits for ever.`,
+    source: 'the handout, "Progress"',
+    edits: [
+      oneBatchAtATime,
+      inService.batches(
+        'nextBatch: [] }, effects: [propose(s.nextBatch)]',
+        'nextBatch: s.nextBatch.slice(0, -1) }, effects: [propose(s.nextBatch.slice(-1))]',
+      ),
+    ],
+  },
+  'each-request-puts-off-the-batch': {
+    story: `The server proposes its batch after 5 ms without a request. While requests keep coming, it proposes nothing.`,
+    source: 'dissertation §10.2.2',
+    edits: [
+      inService.server(
+        LINES.takesRequest,
+        "return { state: { ...s, nextBatch: enqueue(s.nextBatch, request) }, effects: [{ type: 'setTimer', ms: 5 }] };",
+      ),
+      inService.batches('s.nextBatch.length > 0 || needsEntry(s, env)', 'false'),
+      inService.kv(
+        'restore, statusChanged };',
+        `restore, statusChanged, timeout: (s) =>
+          ({ state: { ...s, nextBatch: [] }, effects: [{ type: 'propose', command: s.nextBatch }] }) };`,
+      ),
+    ],
+  },
+  'only-the-last-attempt-counts': {
+    story: `The client retries after 40 ms, and takes only the reply to its last attempt. If a round trip takes longer, no
+      call returns.`,
+    source: 'the handout, "Progress"',
+    edits: [
+      inService.client('RETRY_MS = 200', 'RETRY_MS = 40'),
+      inService.client(
+        "assert(server !== undefined, 'a cluster has a server');",
+        's = { ...s, tries: (s.tries ?? 0) + 1 };',
+      ),
+      inService.client("type: 'write', client,", "type: 'write', tries: s.tries, client,"),
+      inService.batches(
+        'request.client, outcome.reply,',
+        'request.client, { ...outcome.reply, tries: request.tries },',
+      ),
+      inService.client(
+        'reply.number === s.number',
+        'reply.number === s.number && (reply.tries ?? s.tries) === s.tries',
+      ),
+    ],
   },
 });

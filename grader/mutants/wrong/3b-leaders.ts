@@ -252,4 +252,34 @@ export const mutants3B = mutantsOf('3B', {
       serverImports,
     ],
   },
+  'lost-entries-keep-their-places': {
+    story: `A leader has at most 16 open proposals, and counts down only when it applies an entry of its current term. Each
+      lost entry takes a place for ever, until the server proposes nothing.`,
+    source: 'dissertation §10.2.2',
+    edits: [
+      inService.server(
+        LINES.takesRequest,
+        `if (s.open >= 16) return { state: s, effects: [] };
+        s = { ...s, open: (s.open ?? 0) + 1 };
+        ${LINES.takesRequest}`,
+      ),
+      inService.batches(
+        '{ ...s, replicated,',
+        '{ ...s, open: (s.open ?? 0) - (isOwn ? 1 : 0), replicated,',
+      ),
+    ],
+  },
+  'only-the-last-server-counts': {
+    story: `The client asks the next server after 40 ms, and ignores all servers but the one that it has asked last. If a
+      round trip takes longer, no call returns.`,
+    source: 'the handout of lab 3A, "Progress"',
+    edits: [
+      inService.client('RETRY_MS = 200', 'RETRY_MS = 40'),
+      inService.client('leaderId: null, guesses }', 'leaderId: null, guesses, asked: server }'),
+      inService.client(
+        'reply.number === s.number',
+        'reply.number === s.number && packet.from === s.asked',
+      ),
+    ],
+  },
 });

@@ -346,4 +346,42 @@ export const mutants3C = mutantsOf('3C', {
       inService.sessions('sessionId: clock }', 'sessionId: id }'),
     ],
   },
+  'restore-skips-an-empty-store': {
+    story: `restore takes an empty store for a missing one, and keeps the server's own. The deleted keys live on there.`,
+    source: 'Figure 13, receiver 8',
+    edits: inService.server(
+      'replicated: data as Replicated,',
+      'replicated: data.store.length === 0 ? { ...data, store: s.replicated.store } : data,',
+    ),
+  },
+  'snapshot-has-32-sessions': {
+    story: `A snapshot has room for 32 sessions, whatever env.limits says.`,
+    source: 'dissertation §6.3',
+    edits: [
+      serverImports,
+      inService.server(
+        'saveSnapshot(index, state.replicated)',
+        `saveSnapshot(index, { ...state.replicated, sessions: pairsOf(state.replicated.sessions).slice(32)
+          .reduce((all, [client]) => withoutKey(all, client), state.replicated.sessions) })`,
+      ),
+    ],
+  },
+  'snapshot-waits-for-a-quiet-moment': {
+    story: `A leader puts off its snapshot while requests wait. Its log grows for as long as clients keep it busy.`,
+    source: '§7',
+    edits: inService.server(
+      'const { state } = applied;\n  const isDue = index % env.limits.logEntries === 0;',
+      `const isWanted = s.owesSnapshot === true || index % env.limits.logEntries === 0;
+      const isDue = isWanted && s.nextBatch.length === 0;
+      const state = { ...applied.state, owesSnapshot: isWanted && !isDue };`,
+    ),
+  },
+  'registers-again-only-once': {
+    story: `A client drops its session only after its first eviction. After the second, it gives up every write.`,
+    source: 'dissertation §6.3',
+    edits: inService.client(
+      'operation: null, sessionId: null }',
+      'operation: null, sessionId: s.wasEvicted ? s.sessionId : null, wasEvicted: true }',
+    ),
+  },
 });

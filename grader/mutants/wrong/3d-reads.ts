@@ -314,4 +314,48 @@ export const mutants3D = mutantsOf('3D', {
       ${waitsForNextRound}`,
     ),
   },
+  'reads-go-before-writes': {
+    story: `A leader proposes no write while a round is open. No write returns while other clients keep reading.`,
+    source: 'the handout of lab 3A, "Progress"',
+    edits: inService.batches('if (s.isProposing ||', 'if (s.round !== null || s.isProposing ||'),
+  },
+  'full-queue-joins-the-open-round': {
+    story: `Only 16 reads can wait for the next round. Further ones join the open round, whose confirmations may be older.`,
+    source: 'dissertation §6.4, step 3',
+    edits: inService.reads(
+      'const isRetry =',
+      `if (state.nextReads.length > 16) {
+        return { state: { ...s, round: { ...s.round, reads: enqueue(s.round.reads, read) } }, effects: [] };
+      }
+      const isRetry =`,
+    ),
+  },
+  'snapshot-counts-as-an-own-entry': {
+    story: `restore notes the current term as that of the last applied entry. If it lags until the server leads, that server
+      reads before it knows what is committed.`,
+    source: 'dissertation §6.4, step 1',
+    edits: inService.server(
+      'lastApplied: index }, env);',
+      'lastApplied: index, appliedTerm: env.raft.currentTerm }, env);',
+    ),
+  },
+  'timer-replaces-the-round': {
+    story: `After 40 ms without a majority, a leader begins a new round. If a round takes longer, no read returns.`,
+    source: 'the handout of lab 3A, "Progress"',
+    edits: [
+      inService.reads(
+        'return { state, effects: probes(round, env) };',
+        "return { state, effects: [...probes(round, env), { type: 'setTimer', ms: 40 }] };",
+      ),
+      inService.kv(
+        'restore, statusChanged };',
+        `restore, statusChanged, timeout(s, env) {
+          if (s.round === null || env.raft.role !== 'leader') return { state: s, effects: [] };
+          return beginRound({ ...s, round: null, nextReads: s.nextReads.reduce(enqueue, s.round.reads) }, env);
+        } };
+        import { beginRound } from './service/reads.ts';
+        import { enqueue } from './service/state.ts';`,
+      ),
+    ],
+  },
 });

@@ -1,6 +1,53 @@
-/** Wrong services of labs 3B to 3D that follow public bug reports. */
+/** Wrong services of labs 3A to 3D that follow public bug reports. */
 import { mutantsOf } from '../mutant.ts';
-import { inService, LINES, serverImports } from '../service-edits.ts';
+import {
+  everyServerReplies,
+  inService,
+  LINES,
+  oneBatchAtATime,
+  serverImports,
+} from '../service-edits.ts';
+
+export const reported3A = mutantsOf('3A', {
+  'colliding-keys-share-a-value': {
+    story: `The store is a hash table with 4,096 slots, and does not compare keys. A write overwrites the value of another
+      key with the same hash.`,
+    source: 'travisvroman/kohi#248; scalaris-team/scalaris#53',
+    edits: [
+      inService.store(
+        'const { key } = operation;',
+        `let hash = 0x811c9dc5;
+        for (const letter of operation.key) hash = Math.imul(hash ^ letter.codePointAt(0), 0x01000193);
+        const key = String((hash >>> 8) % 4096);`,
+      ),
+    ],
+  },
+  'long-key-is-an-error': {
+    story: `The store throws an error at a key of more than 32,768 characters. The entry is committed, so the server fails
+      again after each restart.`,
+    source: 'hashicorp/vault#13282',
+    crashes: true,
+    edits: inService.store(
+      'const { key } = operation;',
+      "const { key } = operation;\nif (key.length > 32768) throw new Error('key too large');",
+    ),
+  },
+  'cas-misses-its-own-batch': {
+    story: `A cas compares with the value from before its batch. Two in one batch expect the same value, and both succeed.`,
+    source: 'deventlab/d-engine#371',
+    edits: [
+      oneBatchAtATime,
+      inService.batches(
+        'execute(replicated, request,',
+        'execute(replicated, { ...request, operation: { ...request.operation, before: s.replicated.store } },',
+      ),
+      inService.store(
+        'old !== operation.expected',
+        'valueAt(operation.before, key) !== operation.expected',
+      ),
+    ],
+  },
+});
 
 export const reported3B = mutantsOf('3B', {
   'election-ends-the-session': {
@@ -19,6 +66,56 @@ export const reported3B = mutantsOf('3B', {
           return { state: { ...s, leaderless, leaderId: reply.leaderId }, effects: [armTimer(PAUSE_MS)] };
         }`,
       ),
+    ],
+  },
+  'silent-server-is-never-asked-again': {
+    story: `A client stops asking a server that was silent five times in a row. Only a reply clears the count, so the
+      client never finds that server again.`,
+    source: 'kiwiproject/consul-client#388',
+    edits: [
+      inService.client(
+        'const server = s.leaderId ?? env.servers[s.guesses % env.servers.length];',
+        `const healthy = env.servers.filter((id) => (s.silences?.[id] ?? 0) < 5);
+        if (healthy.length === 0) return { state: s, effects: [armTimer(RETRY_MS)] };
+        const server = s.leaderId ?? healthy[s.guesses % healthy.length];
+        s = { ...s, silences: { ...s.silences, [server]: (s.silences?.[server] ?? 0) + 1 } };`,
+      ),
+      inService.client(
+        'const reply = packet.body as Reply;',
+        'const reply = packet.body as Reply;\ns = { ...s, silences: { ...s.silences, [packet.from]: 0 } };',
+      ),
+    ],
+  },
+  'redirected-too-many-times': {
+    story: `A client gives up a call after five hints. During a change of leader, hints can lead in a circle for a while.`,
+    source: 'apache/druid#13413',
+    edits: [
+      inService.client('number: s.number + 1 }', 'number: s.number + 1, hops: 0 }'),
+      inService.client(
+        LINES.pauses,
+        `if (s.hops === 5) return { state: { ...s, operation: null }, effects: [giveUp()] };
+        s = { ...s, hops: s.hops + (reply.leaderId === null ? 0 : 1) };
+        ${LINES.pauses}`,
+      ),
+    ],
+  },
+  'early-request-is-parked-for-ever': {
+    story: `A leader parks a request until it has applied the client's previous one, and ignores its retries. It does not
+      look at the parked requests in apply. A new leader that is behind never serves that client.`,
+    source: 'atomix/atomix#466',
+    edits: [
+      serverImports,
+      inService.server(
+        LINES.takesRequest,
+        `const name = request.client + ' ' + request.number;
+        if (s.parked?.includes(name)) return { state: s, effects: [] };
+        const isEarly = request.number > (lookup(s.replicated.sessions, request.client)?.number ?? 0) + 1;
+        if (isEarly && s.appliedTerm < env.raft.currentTerm) {
+          return { state: { ...s, parked: [...(s.parked ?? []), name] }, effects: [] };
+        }
+        ${LINES.takesRequest}`,
+      ),
+      inService.server('{ ...s, ...noWork }', '{ ...s, ...noWork, parked: [] }'),
     ],
   },
 });
@@ -45,6 +142,54 @@ export const reported3C = mutantsOf('3C', {
       ),
     ],
   },
+  'restore-empties-a-large-store': {
+    story: `restore takes the store for a list, which it is only up to 16 keys. A larger store comes back empty.`,
+    source: 'compare mulgadc/predastore#63',
+    edits: inService.server(
+      'replicated: data as Replicated,',
+      'replicated: { ...data, store: Array.from(data.store) },',
+    ),
+  },
+  'given-up-number-is-used-again': {
+    story: `A client gives the number of a call that it gave up to its next call. A late reply to the first call becomes the
+      output of the second, which was never executed.`,
+    source: 'compare redpanda-data/redpanda#5026',
+    edits: inService.client(
+      'operation: null, sessionId: null }',
+      'operation: null, sessionId: null, number: s.number - 1 }',
+    ),
+  },
+  'snapshot-scans-a-range-of-keys': {
+    story: `A snapshot has only the keys in a range, from "0" to "~". All other keys are gone after a restore.`,
+    source: 'compare vesoft-inc/nebula#1992',
+    edits: [
+      serverImports,
+      inService.server(
+        'saveSnapshot(index, state.replicated)',
+        `saveSnapshot(index, { ...state.replicated, store: pairsOf(state.replicated.store).reduce(
+          (store, [key]) => (key >= '0' && key < '~' ? store : withoutKey(store, key)),
+          state.replicated.store,
+        ) })`,
+      ),
+    ],
+  },
+  'repeated-registration-leaves-a-place': {
+    story: `Each copy of a registration takes a place in the order of use. When a forgotten place is the oldest, the
+      service evicts the session that its client still uses.`,
+    source: 'atomix/copycat#258',
+    edits: [
+      inService.sessions(
+        'if (known !== undefined) {',
+        `if (known !== undefined) {
+        r = { ...r, sessions: withKey(r.sessions, client, { ...known, spareAt: known.spareAt ?? r.clock }) };`,
+      ),
+      inService.sessions('{ id: sessionId, usedAt', '{ ...session, usedAt'),
+      inService.sessions(
+        'pair[1].usedAt < oldest[1].usedAt',
+        '(pair[1].spareAt ?? pair[1].usedAt) < (oldest[1].spareAt ?? oldest[1].usedAt)',
+      ),
+    ],
+  },
 });
 
 export const reported3D = mutantsOf('3D', {
@@ -53,5 +198,30 @@ export const reported3D = mutantsOf('3D', {
       the old term. No further round begins, and no read returns while it leads.`,
     source: 'etcd-io/etcd#9566',
     edits: inService.server('{ ...s, ...noWork }', '{ ...s, ...noWork, round: s.round }'),
+  },
+  'round-answers-its-last-read': {
+    story: `A leader answers only the last read of each round. While other clients keep reading, a read is never the last.`,
+    source: 'compare tikv/tikv#4071',
+    edits: [
+      inService.reads(
+        'enqueue(s.nextReads, read)',
+        '[...s.nextReads.filter(({ client }) => client !== read.client), read]',
+      ),
+      inService.reads('round.reads.map((', 'round.reads.slice(-1).map(('),
+    ],
+  },
+  'waiting-reads-share-the-first-index': {
+    story: `The reads that wait for a round share the commitIndex that the first of them found. A later one misses a write
+      that a follower has confirmed in between. In this service every server replies to writes.`,
+    source: 'tikv/tikv#7971',
+    edits: [
+      everyServerReplies,
+      inService.reads(
+        'const state = { ...s, nextReads: enqueue(s.nextReads, read) };',
+        `const nextIndex = s.nextReads.length === 0 ? env.raft.commitIndex : s.nextIndex;
+        const state = { ...s, nextIndex, nextReads: enqueue(s.nextReads, read) };`,
+      ),
+      inService.reads('readIndex: env.raft.commitIndex,', 'readIndex: s.nextIndex,'),
+    ],
   },
 });
