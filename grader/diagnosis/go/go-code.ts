@@ -55,7 +55,9 @@ export class GoCode {
       ...block,
       lines: linesOf(block.code).flatMap((code, at) => {
         const line = this.at(`${block.file}:${block.line + at}`);
-        return line !== undefined && /\w/.test(code) ? [{ ...line, code }] : [];
+        if (line === undefined || !/\w/.test(code)) return [];
+        // A block begins at its first token, so its first line lacks the indent.
+        return { ...line, code: code === line.code.trimStart() ? line.code : code };
       }),
     }));
   }
