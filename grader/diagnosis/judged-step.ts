@@ -10,6 +10,7 @@ import type { Configuration } from '../../skeleton/contract/extensions.ts';
 import type { Message } from '../../skeleton/contract/index.ts';
 import { hasName } from '../checkers/extensions/bodies.ts';
 import { sentIn } from '../run/report/stall/duty.ts';
+import type { RequestLoop } from '../run/report/stall/repeated-requests.ts';
 import { fieldWith, newlyHeld, stalledWrites } from '../run/report/writes.ts';
 import type { RunEnding, StepEvent, TraceEvent } from '../trace/event.ts';
 import { handlerOf } from '../trace/handler.ts';
@@ -268,8 +269,10 @@ const FLOOD_STEPS = 500;
 /**
  * Finds the handler that sends the most requests, and returns its last step that sends one. Responses only follow
  * requests, so they do not count.
+ *
+ * @param loop - The requests that a server repeats. If that handler sends them, the remark says so.
  */
-export function floodIn(steps: readonly StepEvent[]): SuspectStep | null {
+export function floodIn(steps: readonly StepEvent[], loop: RequestLoop | null): SuspectStep | null {
   const senders = new Map<string, { readonly count: number; readonly step: SuspectStep }>();
   for (const event of steps.slice(-FLOOD_STEPS)) {
     const handler = handlerOf(event.input);
@@ -281,5 +284,10 @@ export function floodIn(steps: readonly StepEvent[]): SuspectStep | null {
     }
   }
   const [busiest] = [...senders.values()].sort((one, other) => other.count - one.count);
-  return busiest?.step ?? null;
+  if (busiest === undefined) return null;
+  const handler = handlerOf(busiest.step.event.input);
+  if (loop === null || handlerOf(loop.last.step.input) !== handler) return busiest.step;
+  const { step: event, effectAt, text } = loop.last;
+  const remark = `${nameOf(event.server)} ${text}. It did so in ${handler}, which sends the most`;
+  return { event, path: ['effects', `${effectAt}`], remark };
 }

@@ -1,11 +1,12 @@
 /**
  * Finds the step in which a failure shows, without the specification.
  *
- * That step breaks a rule, leaves out a timer, sends a flood of messages, or neglects a duty (`run/report/stall`), such as
- * to commit an entry that a majority has.
+ * That step breaks a rule, leaves out a timer, sends a flood of messages, repeats a request that was answered, or
+ * neglects a duty (`run/report/stall`), such as to commit an entry that a majority has.
  */
 
 import { firstNeglectedDuty, type NeglectedDuty } from '../run/report/stall/neglected-duties.ts';
+import { type RepeatedRequest, requestLoopAtEnd } from '../run/report/stall/repeated-requests.ts';
 import type { Recording } from '../run/verdict.ts';
 import { endsInEchoes, endsInFlood } from '../sim/storms.ts';
 import type { RunEnding, TraceEvent } from '../trace/event.ts';
@@ -40,9 +41,11 @@ export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep |
   const byRule = stalls ? neglectedDutyIn(recording, ended) : violationIn(recording, ended);
   if (byRule) return byRule;
 
-  const byFloodOrTimer = sendsTooMuch(ended, recording.events)
-    ? floodIn(steps)
-    : earlyElectionIn(accusedSteps);
+  const floods = sendsTooMuch(ended, recording.events);
+  const loop = stalls || floods ? requestLoopAtEnd(recording.events, floods) : null;
+  if (loop && !floods) return blameRepetition(loop.first);
+
+  const byFloodOrTimer = floods ? floodIn(steps, loop) : earlyElectionIn(accusedSteps);
   if (byFloodOrTimer) return byFloodOrTimer;
 
   const byScenario = judgedIn(accusedSteps, ended);
@@ -72,6 +75,13 @@ function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectS
     skipped,
     other,
   };
+}
+
+/** Points at the code that chose to send a request again. Entries are chosen by the index before them. */
+function blameRepetition({ step, effectAt, request, text }: RepeatedRequest): SuspectStep {
+  const field = request.type === 'AppendEntriesRequest' ? ['message', 'prevLogIndex'] : [];
+  const path = ['effects', `${effectAt}`, ...field];
+  return { event: step, path, remark: `${nameOf(step.server)} ${text}`, isOmission: true };
 }
 
 /** The field of the state next to whose assignment the missing code usually belongs, if there is one. */

@@ -12,6 +12,7 @@ import type { ConsoleLines } from './console-lines.ts';
 import { cycleAtEnd, shapeOf } from './cycle.ts';
 import { eventsNamedIn, keyStepBlocks, type ReportedStep } from './key-steps.ts';
 import { repetitionText } from './last-steps.ts';
+import { requestLoopAtEnd, requestLoopText } from './stall/repeated-requests.ts';
 import { stepSentence } from './step-sentence.ts';
 import { effectText, eventBlock, eventWords, inputText, isIdle, remarksOn } from './story.ts';
 import { sleepers } from './timers.ts';
@@ -67,9 +68,14 @@ export function describeKeySteps(
   });
   // After a violation or a stall, the last step may be innocent. After a crash, it is the one to mark.
   const marked = isStall || ended.verdict === 'wrong' ? faulty : centre.n;
+  const isFlood = ended.verdict === 'out of budget';
+  const loop = isStall || isFlood ? requestLoopAtEnd(events, isFlood) : null;
   return [
     ...keyStepBlocks(steps, { faulty: marked, named }),
-    ...indented(isStall ? stallLines(recorded, faulty) : []),
+    ...indented([
+      ...(loop === null ? [] : [requestLoopText(loop)]),
+      ...(isStall ? stallLines(recorded, faulty) : []),
+    ]),
   ];
 }
 
