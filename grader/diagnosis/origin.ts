@@ -20,12 +20,13 @@ import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains, lastNameIn } from './program.ts';
 import type { ProbedStep } from './repeat-step.ts';
+import type { EffectRole } from './step-code.ts';
 
 /** The keys that lead from a step to one of its parts, such as `effects`, `2`, `message`, `term`. */
 export type StepPath = readonly string[];
 
 export interface ValueOrigin {
-  /** The place that set the field of the state, or made the effect. */
+  /** The place that set the field of the state, or the first one that holds the effect. */
   readonly made: ProbeSite;
   /** The place that wrote the field of the effect, or its message. */
   readonly written?: ProbeSite | undefined;
@@ -61,7 +62,8 @@ export function originOf(probed: ProbedStep, path: StepPath): ValueOrigin | null
   if (made === undefined) return null;
   const at = assignmentIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
   // If no hit wrote the field, we take the literal of the message, where the field is missing.
-  const writtenAt = at >= 0 ? at : assignmentIn(hits, fieldOf(effect, 'message'), 'type');
+  const message = fieldOf(effect, 'message');
+  const writtenAt = at >= 0 ? at : assignmentIn(hits, message, tagOf(message));
   const chain = chainFrom(hits, writtenAt);
   const written = chain.findLast(({ use }) => use.kind === 'field');
   // Many handlers share a helper that sends, persists or arms a timer, so its line alone says little.
@@ -69,6 +71,65 @@ export function originOf(probed: ProbedStep, path: StepPath): ValueOrigin | null
   const caller = isShared ? hits[callerOf(hits, maker)]?.site : undefined;
   const sources = sourcesOf(hits, at, [made, caller ?? made]);
   return { made, written, caller, sources };
+}
+
+/**
+ * Tells what a site that holds an effect, or one of its fields, has done for that effect.
+ *
+ * @param path - Leads to the effect, or to one of its fields.
+ */
+export function roleOf(
+  hits: readonly ProbeHit[],
+  path: StepPath,
+  { node, use }: ProbeSite,
+): Exclude<EffectRole, 'caller'> {
+  const effect = path.slice(0, 2).reduce(fieldOf, resultOf(hits));
+  const content = contentOf(effect);
+  const literal = hits[literalOf(hits, content)]?.site;
+  const holder = hits.some(
+    ({ site, value }) => site.node === node && [effect, content].includes(value),
+  );
+  if (!holder && use.kind === 'field') return use.owner === literal?.node ? 'builder' : 'writer';
+  if (literal === undefined) return 'emitter';
+  const hasLiteral = contains(node, (inner) => inner === literal.node);
+  const callsConstructor = content === effect && node.type === 'CallExpression';
+  return hasLiteral || callsConstructor ? 'builder' : 'emitter';
+}
+
+/** The role of a call on the way to an effect. In `post(peer, { type: … })`, the call has the literal itself. */
+export function roleOfCaller(
+  hits: readonly ProbeHit[],
+  path: StepPath,
+  { place }: ProbeSite,
+): EffectRole {
+  const effect = path.slice(0, 2).reduce(fieldOf, resultOf(hits));
+  const literal = hits[literalOf(hits, contentOf(effect))]?.site;
+  if (literal === undefined) return 'caller';
+  return literal.place.file === place.file && literal.place.line === place.line
+    ? 'builder'
+    : 'caller';
+}
+
+/** The message of a `send`, which is the body of a packet in lab 3. Any other effect is its own content. */
+function contentOf(effect: unknown): unknown {
+  return fieldOf(effect, 'message') ?? fieldOf(fieldOf(effect, 'packet'), 'body') ?? effect;
+}
+
+/**
+ * Finds the hit of the literal that built a message or an effect; -1 if this call has not built it. In `{ from, to,
+ * ...body }`, that is the literal of `body`, because it says what kind of message this is.
+ */
+export function literalOf(hits: readonly ProbeHit[], built: unknown): number {
+  const at = hits.findIndex(({ value }) => value === built);
+  if (hits[at]?.site.node.type !== 'ObjectExpression') return -1;
+  const tag = hits[assignmentIn(hits, built, tagOf(built))]?.site.use;
+  if (tag?.kind !== 'field') return fieldOf(built, tagOf(built)) === undefined ? at : -1;
+  return lastBefore(hits, at + 1, ({ site }) => site.node === tag.owner);
+}
+
+/** The field that tells the kind of a message. All messages of labs 2F to 2H have the type `Custom`. */
+function tagOf(message: unknown): string {
+  return fieldOf(message, 'type') === 'Custom' ? 'name' : 'type';
 }
 
 /** The value that the handler has returned. */

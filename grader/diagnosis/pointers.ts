@@ -13,8 +13,8 @@
  * go on.
  */
 import type { StepPath } from './origin.ts';
-import { RETURNED, type StepFindings } from './sentences.ts';
-import type { SourceLine, SourceLines, StepCode } from './step-code.ts';
+import { CALLED, describeRole, LATE_PERSIST, RETURNED, type StepFindings } from './sentences.ts';
+import type { MakerLine, SourceLine, SourceLines, StepCode } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 /** A `CodePointer` whose places are still lines. */
@@ -77,7 +77,7 @@ export function lineText({ file, line, within }: SourceLine, handler = ''): stri
  * Returns `null` for any other mistake.
  */
 function orderPointers(
-  { path, latePersist, effect }: StepToExplain,
+  { path, latePersist, effect = 'its message' }: StepToExplain,
   code: StepCode,
 ): readonly LinePointer[] | null {
   if (!path || !latePersist) return null;
@@ -86,9 +86,10 @@ function orderPointers(
   const apart = pairs.filter(([first, second]) => lineText(first) !== lineText(second));
   const pair = apart.find(([first, second]) => sharesFunction(first, [second])) ?? apart[0];
   if (pair === undefined) return null;
+  const [first, second] = pair;
   return [
-    { lines: [pair[0]], action: `made ${effect}` },
-    { lines: [pair[1]], action: 'made the persist that comes too late' },
+    { lines: [first], action: describeRole(first.role ?? 'emitter', effect) },
+    { lines: [second], action: LATE_PERSIST },
   ];
 }
 
@@ -142,7 +143,7 @@ function valuePointers(
   // `other` is set only for a message that a server holds in lab 2H.
   const computed = other ? [] : pointer(onePerFunction([...tests, ...sources]), `computed ${name}`);
   // A helper may be correct and get wrong arguments, so the handler's call of it can be named too.
-  const call = step.hasLayers ? [] : pointer(code.callBehind(path), 'called that code');
+  const call = step.hasLayers ? [] : pointer(code.callBehind(path), CALLED);
   // The first assignment of the overwritten field, if a later one has followed.
   const earlier = code.assignmentsOf(overwritten).slice(0, -1).slice(0, 1);
   if (part === 'effects') {
@@ -153,11 +154,17 @@ function valuePointers(
     const isMadeWhereComputed = makers
       .slice(0, 1)
       .some((line) => sharesFunction(line, computed[0]?.lines ?? []));
-    const made = pointer(
-      onePerFunction(makers),
-      isMadeWhereComputed ? 'used that value' : `made ${effect}${how}`,
-    );
     const isWholeEffect = path.length === 2;
+    const named = [...changed, ...computed].flatMap(({ lines }) => lines);
+    // A layer's handler mostly passes steps on, so its call says less than the line that it leads to.
+    const rank = ({ role }: MakerLine): number =>
+      Number(step.hasLayers === true && role === 'caller');
+    const lines = onePerFunction(makers)
+      .filter((line) => !sharesFunction(line, named))
+      .toSorted((one, other) => rank(one) - rank(other));
+    const made = isMadeWhereComputed
+      ? pointer(lines, 'used that value')
+      : effectPointers(lines, `${effect}${how}`, code);
     return inNewFunctions([...changed, ...computed, ...made, ...(isWholeEffect ? call : [])]);
   }
   const assigned = describeAssignment(field, step, code.spell(field));
@@ -173,6 +180,20 @@ function valuePointers(
   ]);
   const needsCaller = !step.hasNoDecision && (found.length === 1 || field === 'log');
   return needsCaller ? inNewFunctions([...found, ...call]) : found;
+}
+
+/** Gives each line behind an effect the words for its own part in it. */
+function effectPointers(
+  lines: readonly MakerLine[],
+  effect: string,
+  code: StepCode,
+): readonly LinePointer[] {
+  return lines.map((line, at) => {
+    const { role = 'emitter' } = line;
+    const followsCallee = lines.slice(0, at).some((one) => !code.runsInEveryEvent(one));
+    const action = role === 'caller' && followsCallee ? CALLED : describeRole(role, effect);
+    return { lines: [line], action };
+  });
 }
 
 /**
@@ -244,7 +265,7 @@ function sharesFunction(line: SourceLine, others: SourceLines): boolean {
 }
 
 /** Keeps the first line of each function, and at most three lines. */
-function onePerFunction(lines: SourceLines): SourceLines {
+function onePerFunction<Line extends SourceLine>(lines: readonly Line[]): readonly Line[] {
   return lines.filter((line, at) => !sharesFunction(line, lines.slice(0, at))).slice(0, 3);
 }
 

@@ -9,6 +9,7 @@ import type { CodeReport } from '../run/report/failure-text.ts';
 import type { QuotedLine } from '../run/report/quoted-lines.ts';
 import { isGivenFile } from './given-files.ts';
 import type { FileLine } from './program.ts';
+import type { EffectRole } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 /** Some places in the code, and what a step did there. */
@@ -23,6 +24,26 @@ export interface CodePointer {
 
 /** The action of a pointer to the end of a step. */
 export const RETURNED = 'returned';
+
+/** The action of a pointer to a call of the code that the pointer before it names. */
+export const CALLED = 'called that code';
+
+/**
+ * Returns the action of a line that has a part in an effect. Only the line that built it has "made" it.
+ *
+ * @param effect - Such as `its RequestVoteResponse`.
+ */
+export function describeRole(role: EffectRole, effect: string): string {
+  return {
+    builder: `made ${effect}`,
+    writer: `wrote a field of ${effect}`,
+    emitter: `emitted ${effect}`,
+    caller: `called the code behind ${effect}`,
+  }[role];
+}
+
+/** The action of a pointer to the `persist` that had to come before a message. */
+export const LATE_PERSIST = 'emitted the persist that comes too late';
 
 /** The findings about the code of one step. */
 export interface StepFindings {
@@ -84,10 +105,23 @@ export function secondLines(
   return [`${lead} #${n}, ${remark.replace(/\.$/, '')}.${place ? ` See ${place}.` : ''}`];
 }
 
+/** Joins neighbouring pointers that have the same action. */
+function joinEqualActions(
+  pointers: readonly CodePointer[],
+): { places: string[]; action: string }[] {
+  const joined: { places: string[]; action: string }[] = [];
+  for (const { places, action } of pointers) {
+    const last = joined.at(-1);
+    if (last?.action === action) last.places.push(...places);
+    else joined.push({ places: [...places], action });
+  }
+  return joined;
+}
+
 /** Writes "Look at a.ts:1, where #7 set role, and at b.ts:2, where it returned." It names each place once. */
 function formatPointers({ n, handler }: ToldStep, pointers: readonly CodePointer[]): string {
   const named = new Set<string>();
-  const clauses = pointers.flatMap(({ places, action }, at) => {
+  const clauses = joinEqualActions(pointers).flatMap(({ places, action }, at) => {
     const fresh = [...new Set(places)].filter((place) => !named.has(place));
     for (const place of fresh) named.add(place);
     // A place outside the handler has its function in brackets.

@@ -16,9 +16,24 @@ export interface SourceLine {
 
 export type SourceLines = readonly SourceLine[];
 
+/**
+ * The part that a line has in an effect:
+ *
+ * - `builder`: it has the literal of the message. For other effects, it can also call their constructor.
+ * - `writer`: it gives one field its value, apart from that literal.
+ * - `emitter`: it emits a message or an effect that was built elsewhere, possibly in an earlier step.
+ * - `caller`: it calls a function that does one of these.
+ */
+export type EffectRole = 'builder' | 'writer' | 'emitter' | 'caller';
+
+/** A line behind a part. Only the lines behind an effect have a role. */
+export interface MakerLine extends SourceLine {
+  readonly role?: EffectRole;
+}
+
 export interface PartOrigin {
-  /** The lines that set the field, or made the effect. There are none if the step has only kept the field. */
-  readonly makers: SourceLines;
+  /** The lines that set the field, or have a part in the effect. There are none if the step has only kept the field. */
+  readonly makers: readonly MakerLine[];
   /** The lines that computed the value. */
   readonly sources: SourceLines;
   /** Words that follow "made its reply", if the way in which it was made matters, such as " with `defer`". */

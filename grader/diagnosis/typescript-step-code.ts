@@ -20,15 +20,20 @@ import {
 import { type CoveredCall, runsInEvery } from './every-event.ts';
 import { changesInPlace, fieldsReadBy } from './field-uses.ts';
 import { guardsOf } from './guards.ts';
-import { fieldOf, isOwn, originOf, type StepPath, sets } from './origin.ts';
+import { fieldOf, isOwn, originOf, roleOf, roleOfCaller, type StepPath, sets } from './origin.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains } from './program.ts';
 import type { ProbedStep, RepeatedStep } from './repeat-step.ts';
-import type { SourceLine, SourceLines, StepCode } from './step-code.ts';
+import type { EffectRole, MakerLine, SourceLine, SourceLines, StepCode } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 type SomeSites = readonly (ProbeSite | undefined)[];
+
+interface MakerSite {
+  readonly site: ProbeSite;
+  readonly role?: EffectRole;
+}
 
 export function typeScriptStepCode(
   code: ProbedCode,
@@ -54,7 +59,7 @@ export function typeScriptStepCode(
     runsInEveryEvent: runsInEvery(withLineCoverage(other ? [] : covered, ran), wrong),
     originOf(path) {
       const [makers, sources] = sitesBehind(repeated, path);
-      return { makers: linesOf(makers), sources: linesOf(sources) };
+      return { makers: makerLines(code, makers), sources: linesOf(sources) };
     },
     callBehind(path) {
       const made = originOf(repeated, path)?.made;
@@ -142,6 +147,12 @@ export function lineOf({ parsed }: ProbedCode, { place, within }: ProbeSite): So
   return { ...place, within: within && parsed.nameOf(within.id) };
 }
 
+function makerLines(code: ProbedCode, makers: readonly MakerSite[]): readonly MakerLine[] {
+  return makers.flatMap(({ site, ...role }) =>
+    isOwn(site) ? { ...lineOf(code, site), ...role } : [],
+  );
+}
+
 /** True if the student's code returns a step here. A function of one line only passes a step on, and does not count. */
 function returnsStep({ site, value }: ProbeHit): boolean {
   if (!isOwn(site)) return false;
@@ -177,14 +188,26 @@ function writes(site: ProbeSite, field: string, { affectsState }: ProbedStep): b
 function sitesBehind(
   probed: ProbedStep,
   path: StepPath,
-): readonly [makers: SomeSites, sources: SomeSites] {
+): readonly [makers: readonly MakerSite[], sources: SomeSites] {
   const origin = originOf(probed, path);
   if (origin === null) return [[], []];
   const { made, written, caller } = origin;
   const sources = [origin.sources[0], origin.sources.at(-1)];
-  if (path[0] === 'state') return [[made], sources];
+  if (path[0] === 'state') return [[{ site: made }], sources];
   // A helper of one line only passes its arguments on, unless it chooses the time of a timer.
-  const maker = caller && isOneLiner(made) && path[2] !== 'ms' ? undefined : made;
+  const isPassedOn = caller && isOneLiner(made) && !isInLongCallback(made) && path[2] !== 'ms';
+  const withRole = (site: ProbeSite | undefined): MakerSite[] =>
+    site ? [{ site, role: roleOf(probed.hits, path, site) }] : [];
+  const [writer, maker] = [withRole(written), withRole(isPassedOn ? undefined : made)];
+  const call = caller ? [{ site: caller, role: roleOfCaller(probed.hits, path, caller) }] : [];
   const leadsToField = path.length > 2;
-  return leadsToField ? [[written, maker, caller], sources] : [[caller, maker, written], []];
+  return leadsToField
+    ? [[...writer, ...maker, ...call], sources]
+    : [[...call, ...maker, ...writer], []];
+}
+
+/** True inside a callback of several statements, such as the one in `return andThen(step, (s) => { … })`. */
+function isInLongCallback({ scope }: ProbeSite): boolean {
+  const body = scope?.type === 'ArrowFunctionExpression' ? scope.body : undefined;
+  return body?.type === 'BlockStatement' && body.body.length > 1;
 }

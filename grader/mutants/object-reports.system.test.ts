@@ -48,7 +48,7 @@ it.each([
       '      self.save();\n      self.armElection();\n',
       "      self.post(request.from, { type: 'RequestVoteResponse', voteGranted });\n      self.save();\n",
     ),
-    /\(vote\), where #\d+ made its RequestVoteResponse, and at roles\.ts:\d+ \(vote\), where it made the persist/,
+    /\(vote\), where #\d+ made its RequestVoteResponse, and at roles\.ts:\d+ \(vote\), where it emitted the persist/,
   ],
 ])('names %s', async (_, id, edit, line) => {
   expect(await reportIn(id, [edit])).toMatch(line);

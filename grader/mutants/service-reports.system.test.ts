@@ -56,7 +56,7 @@ it.each([
   [
     'replies-to-the-index',
     '3B.8',
-    /Event (#\d+) makes this reply while it handles another call.* \1 made the reply /,
+    /Event #\d+ makes this reply while it handles another call.*\(applyBatch\), where it emitted the reply /,
   ],
   [
     'saved-null-is-no-output',

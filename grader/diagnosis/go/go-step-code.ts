@@ -5,14 +5,21 @@
  * So the answers come from the text of those lines. A "given" line is one that the skeleton has complete. `line.within`
  * identifies the function of a line.
  */
-import type { Step } from '../../../skeleton/contract/index.ts';
+import type { Effect, Step } from '../../../skeleton/contract/index.ts';
 import { goName } from '../../run/in-language.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
 import { runsInEvery } from '../every-event.ts';
 import type { StepPath } from '../origin.ts';
 import { kindOfEffect } from '../rule-parts.ts';
-import type { PartOrigin, SourceLine, SourceLines, StepCode } from '../step-code.ts';
+import type {
+  EffectRole,
+  MakerLine,
+  PartOrigin,
+  SourceLine,
+  SourceLines,
+  StepCode,
+} from '../step-code.ts';
 import type { StepToExplain, SuspectStep } from '../suspect-step.ts';
 import { assignedIn, functionOf, type GoCode, type GoLine } from './go-code.ts';
 import type { ProbedCall, ProbedGo } from './probed-go.ts';
@@ -235,26 +242,30 @@ function withCalleeEnd(line: GoLine | undefined, ran: readonly GoLine[]): readon
   return [line, ...ran.filter((one) => !one.isGiven && calls(line, one)).slice(-1)];
 }
 
-/** Finds the line that made an effect or filled its wrong field, its caller, and the lines that computed the field. */
+/** Finds the line that emitted an effect or filled its wrong field, its caller, and the lines that computed the field. */
 function effectOrigin(path: StepPath, { ran, stacks, effects }: GoCall): PartOrigin {
   const [at, field] = [Number(path[1]), goName(path.at(-1) ?? '')];
   const effect = effects[at];
   const [made, caller] = stacks[at]?.filter(({ isGiven }) => !isGiven) ?? [];
   if (effect === undefined || made === undefined) return { makers: [], sources: [] };
   const own = ran.filter(({ within }) => within === made.within);
+  const isBuilder = (line: GoLine): boolean => builds(line, effect, own);
   // The stack of a deferred call shows the end of its function, so look for the `defer` itself.
   const deferred = own.findLast(({ code }) => /^\s*defer (?!func\b)/.test(code));
   const isAtEndOfFunction = /^\s*(}|return)$/.test(made.code);
   if (deferred && isAtEndOfFunction) {
     const how = ' with `defer`, which copies its arguments there and runs last';
-    return { makers: linesOf([deferred]), sources: [], how };
+    return {
+      makers: withRole(deferred, isBuilder(deferred) ? 'builder' : 'emitter'),
+      sources: [],
+      how,
+    };
   }
   // True for `Field: value` in the literal of the effect or its message.
-  const fills = ({ code }: GoLine): boolean => {
-    if (!code.split(/[\s{,]/).includes(`${field}:`)) return false;
-    const opensLiteral = code.includes(`${goName(kindOfEffect(effect))}{`);
-    const beginsWithKey = /^\s*\w+:/.test(code);
-    return opensLiteral || beginsWithKey;
+  const fills = (line: GoLine): boolean => {
+    if (!line.code.split(/[\s{,]/).includes(`${field}:`)) return false;
+    const beginsWithKey = /^\s*\w+:/.test(line.code);
+    return hasLiteral(line, effect) || beginsWithKey;
   };
   const written = own.findLast(
     (line) => fills(line) || (line.line < made.line && setsField(line, field)),
@@ -262,10 +273,37 @@ function effectOrigin(path: StepPath, { ran, stacks, effects }: GoCall): PartOri
   // Cut the line down to the field's value, so that only the calls in that value count.
   const value = written && { ...written, code: written.code.split(field)[1]?.split(',')[0] ?? '' };
   const computing = withCalleeEnd(value, ran);
+  const nearest = written ?? made;
+  const otherRole = written ? 'writer' : 'emitter';
+  const callerBuilds = caller !== undefined && hasLiteral(caller, effect);
   return {
-    makers: linesOf([written ?? made, caller]),
+    makers: [
+      ...withRole(nearest, isBuilder(nearest) ? 'builder' : otherRole),
+      ...withRole(caller, callerBuilds ? 'builder' : 'caller'),
+    ],
     sources: linesOf(computing.length > 1 ? computing : []),
   };
+}
+
+function withRole(line: GoLine | undefined, role: EffectRole): readonly MakerLine[] {
+  return line ? [{ ...lineOf(line), role }] : [];
+}
+
+/**
+ * True if a line has the literal of an effect or its message, lies in that literal, or calls the given function that
+ * builds it, such as `persist` or `tell`.
+ *
+ * @param own - The lines that ran in its function.
+ */
+function builds(line: GoLine, effect: Effect, own: readonly GoLine[]): boolean {
+  const given = effect.type === 'send' ? effect.message.type === 'Custom' && 'tell' : effect.type;
+  if (hasLiteral(line, effect) || (given && line.code.includes(`.${given}(`))) return true;
+  const opening = own.findLast((one) => one.line < line.line && one.code.endsWith('{'));
+  return /^\s*\w+:\s/.test(line.code) && opening !== undefined && hasLiteral(opening, effect);
+}
+
+function hasLiteral({ code }: GoLine, effect: Effect): boolean {
+  return code.includes(`${goName(kindOfEffect(effect))}{`);
 }
 
 /** Finds the last line that set a field of the state, and the lines that computed or passed its value. */

@@ -8,7 +8,7 @@
  */
 import type { AnyNode } from 'acorn';
 import type { LineTest } from '../every-event.ts';
-import { fieldOf, isOwn, resultOf } from '../origin.ts';
+import { fieldOf, isOwn, resultOf, type StepPath } from '../origin.ts';
 import type { LinePointer } from '../pointers.ts';
 import type { ProbedCode, ProbeHit } from '../probed-code.ts';
 import type { SourceLine } from '../step-code.ts';
@@ -22,7 +22,13 @@ import { procedureLeads, skipLeads } from './omission-leads.ts';
 import { ProgramOutline } from './outline.ts';
 import { usesThis } from './shapes.ts';
 import { type BlameLead, rankReadings, type SliceOptions } from './slice.ts';
-import { conversionLeads, effectLeads, orderLeads, writeLeads } from './value-leads.ts';
+import {
+  conversionLeads,
+  effectLeads,
+  orderLeads,
+  wholeEffectLeads,
+  writeLeads,
+} from './value-leads.ts';
 
 /** With the line of a second step, a report then names at most six lines. */
 const FUNCTIONS_MAX = 5;
@@ -79,6 +85,23 @@ function hasRunMethod(readings: readonly ProbeHit[]): boolean {
   return [...functions].some((node) => usesThis(node as AnyNode));
 }
 
+/** The leads for a whole effect. If the step had to emit another one instead, the condition that chose it comes first. */
+function choiceLeads(
+  context: ObjectStep,
+  graph: Dependences,
+  path: StepPath,
+): readonly BlameLead[] {
+  const { isOmission, effect } = context.step;
+  const leads = wholeEffectLeads(context, path);
+  const [at] = isOmission && leads[0] ? graph.conditionsOf(leads[0].at) : [];
+  if (at === undefined) return leads;
+  const action = `decided on ${effect}`;
+  return [
+    { at, distance: 0, action, ofData: action },
+    ...leads.map((lead) => ({ ...lead, distance: lead.distance + 0.1 })),
+  ];
+}
+
 function startOf(context: ObjectStep, graph: Dependences): SliceStart {
   const { step, tree } = context;
   const { path, isOmission, skipped, hasFailed, beside } = step;
@@ -92,8 +115,9 @@ function startOf(context: ObjectStep, graph: Dependences): SliceStart {
     };
   }
   if (path?.[0] === 'effects' && skipped === undefined) {
+    if (path.length === 2) return { mistake: 'act', leads: choiceLeads(context, graph, path) };
     const wrong = path.reduce(fieldOf, resultOf(tree.readings));
-    const isValue = path.length > 2 && typeof wrong !== 'boolean' && wrong !== null;
+    const isValue = typeof wrong !== 'boolean' && wrong !== null;
     return { mistake: isValue ? 'value' : 'act', leads: effectLeads(context, path) };
   }
   const field = path?.[0] === 'state' ? path[1] : step.missing;

@@ -5,6 +5,7 @@
  * the distance, and a step into another function adds about 1. The nearest code is the likeliest to have the mistake.
  */
 import type { ProbeSite } from '../probes.ts';
+import { CALLED } from '../sentences.ts';
 import type { Dependence, Dependences } from './dependences.ts';
 import type { ProgramOutline } from './outline.ts';
 import { isHelper, isMethod, passesOn } from './shapes.ts';
@@ -34,7 +35,6 @@ export interface SliceOptions {
 }
 
 const DECIDED = 'decided on that';
-const CALLED = 'called that code';
 
 /** The length of each step of the search. The census in `mutants/` hardly changes if one of them is halved. */
 const STEP = {

@@ -1,7 +1,17 @@
 /** Finds the places at which a step of a Raft with objects has made a wrong part of its result. */
 import { STATE_FIELDS } from '../../sim/shape.ts';
-import { assignmentIn, fieldOf, isOwn, resultOf, type StepPath } from '../origin.ts';
+import {
+  assignmentIn,
+  fieldOf,
+  isOwn,
+  literalOf,
+  resultOf,
+  roleOf,
+  roleOfCaller,
+  type StepPath,
+} from '../origin.ts';
 import { describeAssignment } from '../pointers.ts';
+import { describeRole, LATE_PERSIST } from '../sentences.ts';
 import type { ObjectStep } from './object-step.ts';
 import type { BlameLead } from './slice.ts';
 
@@ -18,19 +28,43 @@ export function writeLeads({ step, conversion }: ObjectStep, field: string): rea
   return changes.map((at) => ({ at, distance: at === changes.at(-1) ? 0 : 0.2, action, ofData }));
 }
 
-/** Returns the place that wrote the field of an effect, or else the place that made the effect. */
-export function effectLeads(
-  { step, tree: { readings } }: ObjectStep,
-  path: StepPath,
-): readonly BlameLead[] {
+/** Returns the place that wrote the field of an effect, or else the first place that holds the effect. */
+export function effectLeads({ step, tree }: ObjectStep, path: StepPath): readonly BlameLead[] {
+  const { readings } = tree;
   const valueAt = (length: number): unknown =>
     path.slice(0, length).reduce(fieldOf, resultOf(readings));
-  const made = { distance: 0, action: `made ${step.effect ?? `effects[${path[1]}]`}` };
   const name = path.at(-1) ?? '';
+  const leadAt = (at: number, ofData: string): BlameLead => {
+    const role = roleOf(readings, path, tree.siteAt(at));
+    const action = describeRole(role, step.effect ?? `effects[${path[1]}]`);
+    return { at, distance: 0, action, ofData };
+  };
   const fieldAt = path.length > 2 ? assignmentIn(readings, valueAt(path.length - 1), name) : -1;
-  if (fieldAt >= 0) return [{ ...made, at: fieldAt, ofData: `computed ${name}` }];
+  if (fieldAt >= 0) return [leadAt(fieldAt, `computed ${name}`)];
   const at = readings.findIndex(({ site, value }) => value === valueAt(2) && isOwn(site));
-  return at < 0 ? [] : [{ ...made, at, ofData: 'computed a value for that' }];
+  return at < 0 ? [] : [leadAt(at, 'computed a value for that')];
+}
+
+/**
+ * Returns the leads for an effect that is wrong as a whole. If a method such as `send` only got the message from a
+ * caller, the line that built the message comes first.
+ */
+export function wholeEffectLeads(context: ObjectStep, path: StepPath): readonly BlameLead[] {
+  const { step, tree } = context;
+  const [holder] = effectLeads(context, path);
+  if (holder === undefined) return [];
+  const at = literalOf(
+    tree.readings,
+    [...path, 'message'].reduce(fieldOf, resultOf(tree.readings)),
+  );
+  const callers = tree.stackAt(holder.at).slice(1);
+  const isPassedDown = at >= 0 && callers.some((call) => tree.callAt(call) === tree.callAt(at));
+  if (!isPassedDown) return [holder];
+  const action = describeRole('builder', step.effect ?? 'its message');
+  return [
+    { ...holder, at, action },
+    { ...holder, distance: 1 },
+  ];
 }
 
 /** If a message came before its `persist`, returns the two lines of the innermost function that led to both. */
@@ -43,12 +77,13 @@ export function orderLeads(
   const stackOf = (path: StepPath): readonly number[] =>
     effectLeads(context, path).flatMap(({ at }) => tree.stackAt(at));
   const persisting = stackOf(persist);
-  for (const first of stackOf(sent)) {
+  for (const [depth, first] of stackOf(sent).entries()) {
     const second = persisting.find((at) => tree.callAt(at) === tree.callAt(first));
     if (second === undefined) continue;
+    const role = (depth === 0 ? roleOf : roleOfCaller)(tree.readings, sent, tree.siteAt(first));
     return [
-      { at: first, distance: 0, action: `made ${step.effect}` },
-      { at: second, distance: 0, action: 'made the persist that comes too late' },
+      { at: first, distance: 0, action: describeRole(role, step.effect ?? 'its message') },
+      { at: second, distance: 0, action: LATE_PERSIST },
     ];
   }
   return [];

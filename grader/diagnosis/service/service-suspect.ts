@@ -34,7 +34,7 @@ import {
   sessionChangeOf,
   suspectAt,
 } from './service-history.ts';
-import { type FollowedValue, setting } from './service-values.ts';
+import { type FollowedValue, sending, setting } from './service-values.ts';
 
 /** The line that made the new replicated state. It is in the function that executes a request, which `apply` calls. */
 const EXECUTION = setting('replicated');
@@ -141,7 +141,7 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | un
   // The first two keys lead to the whole `send` effect.
   const made = { event, path: body.slice(0, 2), effect };
   if (cause?.kind === 'lost' || cause?.kind === 'confused') return made;
-  const sent: FollowedValue = [body, `made ${effect}`];
+  const sent = sending(body, effect);
   // If the reply comes from `apply`, only its content is in doubt. Elsewhere the decision to reply is in doubt too.
   const isApplied = event.input.type === 'apply';
   if (cause?.kind === 'stale')
@@ -233,7 +233,7 @@ function behindStaleRead(
       peer,
       `answered the leader ${when}`,
       [/currentTerm/, 'tested the term'],
-      [bodyPath(peer, reply), 'made its answer'],
+      sending(bodyPath(peer, reply), 'its answer'),
     );
   const counted = replied(...useOfAnswer(peer));
   // Condition 1: the confirmation was too old, or came from a server in a newer term.
@@ -278,7 +278,7 @@ function behindGivingUp(client: string, all: ServiceMoments): SuspectCall | unde
   const refused = suspectAt(
     refusal,
     `sent the reply on which ${nameOf(client)} gave up in #${last.event.n}`,
-    [bodyPath(refusal, last), 'made the reply'],
+    sending(bodyPath(refusal, last), 'the reply'),
   );
   // A server answers a registration from `apply`, and the client then sends its write. If the same server refused that
   // write, and has stored no session since, the registration failed to make one.
@@ -297,7 +297,7 @@ function behindGivingUp(client: string, all: ServiceMoments): SuspectCall | unde
       suspectAt(
         registered,
         `answered ${nameOf(client)}, but its replicated state then lacked that id`,
-        [bodyPath(registered, resumed), 'made the reply'],
+        sending(bodyPath(registered, resumed), 'the reply'),
       ),
       refused,
     );

@@ -168,7 +168,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       ),
     ],
     report:
-      'Entry is a LogEntry without .* but its log ends at index 0. Look at @.* made its AppendEntriesResponse',
+      'Entry is a LogEntry without .* but its log ends at index 0. Look at @.* wrote a field of its AppendEntriesResponse',
   },
   'snapshot-without-servers': {
     scenario: '2D.18',
