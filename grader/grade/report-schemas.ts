@@ -55,9 +55,12 @@ export const blocks = v.pipe(
   v.check((all) => sum(all.map(countLines)) <= LINES_MAX),
 );
 
-const quote = v.exactOptional(
-  listOf(fieldsOf({ line: count, code: text, values: text }), QUOTED_MAX),
-);
+const quotedLines = listOf(fieldsOf({ line: count, code: text, values: text }), QUOTED_MAX);
+const quote = v.exactOptional(quotedLines);
+
+/** No lab has this many harmless rules. */
+const VIOLATIONS_MAX = 50;
+const violation = fieldsOf({ rule: text, text, code: lines, quote: quotedLines, steps: blocks });
 
 const focus = fieldsOf({
   n: count,
@@ -83,4 +86,5 @@ export const REPORTED_PARTS = {
   code: lines,
   focus: v.optional(focus),
   listing,
+  earlier: v.optional(listOf(violation, VIOLATIONS_MAX)),
 };

@@ -77,6 +77,7 @@ export const WORKER_MESSAGES = [
       code: ['c'],
       focus,
       listing,
+      earlier: [{ rule: 'a', text: 'b', code: ['c'], quote, steps }],
       explanation: ['d'],
       shortTrace: 'e',
       trace: 'f',

@@ -1,7 +1,7 @@
 /** The jobs that play and describe the runs of a Raft. The lab page loads only these; `raft-jobs.ts` adds the others. */
 
 import type { Message } from '../../skeleton/contract/index.ts';
-import type { Property } from '../checkers/property.ts';
+import { excusing, type Property, pastRules } from '../checkers/property.ts';
 import { explained } from '../formal/conformance/explained.ts';
 import { brokenRule } from '../formal/conformance/unspecified.ts';
 import { descriptionOf, type JobOf, type RunDescription, TRACE_MAX } from '../grade/jobs.ts';
@@ -20,6 +20,7 @@ import { toLines } from '../trace/file.ts';
 import { RunHash } from '../trace/hash.ts';
 import { type Recorded, readRecording } from '../trace/lines.ts';
 import { overheard } from './console.ts';
+import { describeEarlierViolations } from './describe/describe-earlier.ts';
 import { describeFailedRun } from './describe/describe-run.ts';
 import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
@@ -85,6 +86,15 @@ function describeJob(
     { ...rules, subject, calling: alive },
     { output, alive, specification, labs },
   );
+  const earlier = describeEarlierViolations(result, {
+    play: (excused) => play({ ...run, excuse: excusing(excused) }),
+    describe(violation, excused) {
+      const properties = pastRules(rules.properties, excused);
+      const judged = { ...rules, properties, subject, calling: alive };
+      const parts = describeFailedRun(violation, judged, { alive, specification, labs });
+      return { ...parts, text: parts.shorter?.ended?.text ?? violation.text };
+    },
+  });
   const broken = brokenRule(scenario, result);
   // A student who waits gets the comparison with the specification later, from a job `diagnose`.
   const wantsExplanation = !isLocal && traceUpTo !== 0;
@@ -96,6 +106,7 @@ function describeJob(
     // The report shows one run, so the verdict text must come from that run.
     result: { ...result, text: shorter?.ended?.text ?? result.text, recording: null },
     ...described,
+    ...earlier,
     explanation: shortLines(explanation),
     shortTrace: shorter && shortTraceOf(shorter, alive),
     trace: whole !== null && whole.events.length <= traceUpTo ? shortTraceOf(whole, alive) : null,

@@ -28,7 +28,7 @@ const BEFORE_COMPILER_MESSAGE = /^\S.*?(?=: )/gm;
 
 /** The failure with paths in its verdict, its sentences about the code, and the headings of its listing. */
 export function withPaths(failure: FailureDetails, folder: string): FailureDetails {
-  const { run, code = [], focus, listing } = failure;
+  const { run, code = [], focus, listing, earlier } = failure;
   const inSentence = (text: string): string => pathsIn(text, folder);
   // A crash reads `<place>: <message>`. The message is the student's own text, so only the part before it is rewritten.
   const inCrash = (text: string): string => text.replace(BEFORE_CRASH_MESSAGE, inSentence);
@@ -38,6 +38,7 @@ export function withPaths(failure: FailureDetails, folder: string): FailureDetai
     run: { ...run, text: isUnloaded(run) ? errorWithPaths(run.text, folder) : inRun(run.text) },
     code: code.map(inSentence),
     focus: focus && { ...focus, place: inSentence(focus.place) },
+    earlier: earlier?.map((violation) => ({ ...violation, code: violation.code.map(inSentence) })),
     listing: listing && {
       ...listing,
       functions: listing.functions.map((one) => ({ ...one, file: pathOf(one.file, folder) })),

@@ -111,6 +111,26 @@ it('a low terminal cuts the quoted code before the verdict on a stall', () => {
   ]);
 });
 
+it('an earlier violation comes first only if the failure has no line of its own', () => {
+  const stall = resultWithoutRun(run, 'no progress', 'expected a leader');
+  const place = 'Look at b.ts:2, where #1 set role.';
+  const earlier = [
+    { rule: 'b-rule', text: 's1 erred.', code: [place], quote: [], steps: [step(1, 'a')] },
+  ];
+  const withoutLine = reportParts({ ...failure, run: stall, code: [], focus: undefined, earlier });
+  expect(plainText(withoutLine.lead)).toEqual([
+    'Expected a leader.',
+    'Before this failure, your code broke the rule b-rule, which may be the cause:',
+    's1 erred.',
+    place,
+    'These events are from a run that ends with that violation:',
+    '  #1: a',
+  ]);
+  const withLine = reportParts({ ...failure, run: stall, earlier });
+  expect(plainText(withLine.lead)).not.toContain(place);
+  expect(plainText(withLine.closing)).toContain(place);
+});
+
 it('a report tells the cause of nondeterminism once', () => {
   const why = 'It loops over a map. See a.go:3.';
   const differs = resultWithoutRun(run, 'nondeterministic', `s1 differs. ${why}`);

@@ -66,7 +66,8 @@ export function namedStepIn({ focus }: Pick<FailureDetails, 'focus'>): NamedStep
  * elsewhere. If the page has a pane with code, the sentence that names the faulty line goes there too.
  */
 function leadOf(failure: FailureDetails): readonly string[] {
-  const { lead } = reportParts({ ...failure, run: { ...failure.run, rule: null } });
+  // An earlier violation has a run of its own, which the picture does not show.
+  const { lead } = reportParts({ ...failure, run: { ...failure.run, rule: null }, earlier: [] });
   return lead
     .filter((block) => block.kind === 'sentence')
     .filter(({ role }) => failure.listing === undefined || role !== 'place')
