@@ -53,6 +53,8 @@ export interface Gradebook extends Scoring {
   /** The present time, in milliseconds. Nobody gets 0 while they can still hand in. */
   readonly now: number;
   readonly known?: KnownFacts;
+  /** Returns the ids of the students whose labs are needed. The other accounts have no labs. By default, all have them. */
+  readonly needed?: ((students: readonly Student[]) => readonly string[]) | undefined;
 }
 
 /** The facts from the term and from the platform's export. */
@@ -106,7 +108,9 @@ export function computeAccounts(
     ...new Set([...(course?.labs ?? []).map(({ id }) => id), ...dates.keys()]),
   ].filter((id) => !ids.includes(id) && !term.extraCredit.includes(id));
 
+  const needed = book.needed?.(students);
   const accounts = students.map((student) => {
+    if (needed?.includes(student.id) === false) return { ...student, labs: [] };
     const corrections = correctionsOf(student);
     const calendar: StudentCalendar = {
       rowsOf: ({ grading }) => rowsOf(student, grading),
