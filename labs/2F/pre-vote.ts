@@ -14,6 +14,7 @@ import {
 } from '../shared/extended/steady.ts';
 import { grantsOfOwnTerm } from '../shared/extended/steady-rules.ts';
 import { mustApply } from '../shared/raft/changes.ts';
+import { isAppend } from '../stage.ts';
 
 export const preVote = scenarios(defaults, {
   '2F.1': {
@@ -45,15 +46,33 @@ export const preVote = scenarios(defaults, {
     name: 'returning-server',
     title: 'A server that returns from a partition does not depose the leader',
     story: `A follower is partitioned for several election timeouts, and misses a command. When it returns, it must
-      follow the same leader in the same term.`,
+      follow the same leader in the same term. The second time, it needs a snapshot. At last, it votes for a new leader, and
+      already asks for pre-votes when the first request of that leader arrives. It must keep its vote, and catch up.`,
     play(world) {
-      const [leader, away] = settled(world);
-      world.network.isolate(away);
-      accepts(world, leader, 'missed');
-      keepsLeading(world, leader);
-      world.network.heal();
-      keepsLeading(world, leader, QUIET);
-      mustApply(world, real(world), 'together');
+      const [leader, away, other] = settled(world);
+      for (const [missed, ms] of [
+        [1, THREE_TIMEOUTS],
+        [9, QUIET],
+      ] as const) {
+        world.network.isolate(away);
+        for (let n = 0; n < missed; n += 1) accepts(world, leader, n);
+        keepsLeading(world, leader, ms);
+        world.network.heal();
+        keepsLeading(world, leader, QUIET);
+        mustApply(world, real(world), 'together');
+      }
+
+      world.record(`the network loses all entries, heartbeats and snapshots for ${away}`);
+      const repair = world.network.lose(
+        (m) => m.to === away && (isAppend(m) || m.type === 'InstallSnapshotRequest'),
+      );
+      mustApply(world, [leader, other], 'missed');
+      world.run(QUIET);
+      world.restart(leader);
+      aLeaderAmong(world, [leader, other]);
+      world.run(QUIET);
+      repair();
+      mustApply(world, real(world), 'at last');
     },
   },
   '2F.3': {

@@ -86,7 +86,7 @@ export const again = scenarios(defaults, {
         mustReach(world, atFirst);
         mustLeadAgain(world, a);
         forgetsItsRequest(world, a, e);
-        mustPromoteUnderLoad(world, servers);
+        mustPromoteUnderLoad(world, a, d, { voters: [a, b, c, d], learners: [e] });
         mustLeaveJoint(world, a);
         mustBeginTerm(world, a, b);
         mustReach(world, atFirst);

@@ -2,7 +2,6 @@
 import type { Setup, World } from '../../grader/index.ts';
 import type { Bodies } from '../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import type { Tuple } from '../clusters.ts';
 import { administered, ask } from '../shared/extended/admin.ts';
 import { THREE_HEARTBEATS } from '../shared/extended/steady.ts';
 import { countsOn, repeatUntil } from '../shared/extended/voters.ts';
@@ -28,18 +27,24 @@ export function loseEntry(world: World, learner: ServerId, index: number): void 
   });
 }
 
-/** Goal: the leader `a` promotes `d`, whose responses take 30 ms, while a command arrives every 10 ms. */
-export function mustPromoteUnderLoad(world: World, [a, b, c, d, e]: Tuple<ServerId, 5>): void {
-  world.network.linkWeather(d, a, { delay: [30, 30] });
+/** Goal: the leader promotes a learner whose responses take `delayMs`, while a command arrives every `everyMs`. */
+export function mustPromoteUnderLoad(
+  world: World,
+  leader: ServerId,
+  learner: ServerId,
+  wanted: Bodies['Reconfigure'],
+  { delayMs, everyMs } = { delayMs: 30, everyMs: 10 },
+): void {
+  world.network.linkWeather(learner, leader, { delay: [delayMs, delayMs] });
+  const commandsPerRequest = Math.floor(100 / everyMs);
   let commands = 0;
-  repeatUntil(world, `${a} makes ${d} a voter`, () => countsOn(world, a, d), {
-    everyMs: 10,
+  repeatUntil(world, `${leader} makes ${learner} a voter`, () => countsOn(world, leader, learner), {
+    everyMs,
     withinMs: 10_000,
     action() {
       commands += 1;
-      world.propose(a, commands);
-      if (commands % 10 === 0)
-        ask(world, a, 'Reconfigure', { voters: [a, b, c, d], learners: [e] });
+      world.propose(leader, commands);
+      if (commands % commandsPerRequest === 0) ask(world, leader, 'Reconfigure', wanted);
     },
   });
 }

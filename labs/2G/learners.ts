@@ -167,8 +167,13 @@ export const learners = scenarios(defaults, {
       are dropped, a change of one server must work as in lab 2E.`,
     points: 2,
     play(world) {
-      const [a, b, c, d] = withLearners(world);
-      if (world.changeServers(a, [a, b, c, d]) !== null) {
+      const [a, b, c, d, e] = withLearners(world);
+      // As voters, `a`, `d` and `e` would be a majority beside the old one of `b` and `c`.
+      for (const servers of [
+        [a, b, d, e],
+        [a, b, c, d],
+      ]) {
+        if (world.changeServers(a, servers) === null) continue;
         world.breach(
           learnersStayLearners,
           `${a} accepted changeServers while ${d} was a learner`,

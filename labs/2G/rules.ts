@@ -15,6 +15,13 @@ export const learnersStayLearners: Rule = {
   ...HARMLESS.misleads,
 };
 
+export const commandsGoOn: Rule = {
+  id: 'commands-go-on',
+  sentence: 'A leader keeps accepting commands while the configuration changes.',
+  paper: '§6',
+  ...HARMLESS.stalls,
+};
+
 export const requestEndsWithTerm: Rule = {
   id: 'request-ends-with-term',
   sentence: 'A leader forgets the request of the administrator when it stops leading.',

@@ -9,7 +9,7 @@ import { atRest, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 
 const defaults: ScenarioDefaults = {
   kind: 'efficiency',
-  points: 10,
+  points: 8,
   seeds: 3,
   sometimes: ['applied'],
   setup: cluster(3),

@@ -90,6 +90,16 @@ export const diskHints: readonly Hint[] = [
     ],
   },
   {
+    about: ['2H.15', '2H.16'],
+    read: '"The notice" and "A server counts itself" in the handout of lab 2H',
+    lookAt: ['settle', 'handleStored'],
+    mistakes: [
+      'The held messages, the entries of one write or the unanswered requests have a limit, and the rest is lost.',
+      'The server stops waiting for a notice after some time.',
+      'A write counts only if no later change is waiting. Under steady load, one always is.',
+    ],
+  },
+  {
     about: ['2H.9'],
     read: '"What must wait" in the handout of lab 2H',
     lookAt: ['settle', 'handleStored', 'awaitOwnVote'],

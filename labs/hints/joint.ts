@@ -36,7 +36,7 @@ export const jointHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2G.3', '2G.22', 'voters-are-kept'],
+    about: ['2G.3', '2G.22', '2G.35', 'voters-are-kept'],
     read: '§7',
     lookAt: ['keepVoters', 'takeSnapshot', 'handleInstallSnapshotRequest'],
     mistakes: [
@@ -47,6 +47,7 @@ export const jointHints: readonly Hint[] = [
         go: 'The snapshot gets its voters only after `persist`, or from a log that is already shortened.',
       },
       'The search for the voters looks in the log, but not in the snapshot.',
+      'A server refuses a joint snapshot because it is not among the new voters.',
       'A leader does not leave a joint configuration that was committed before its election.',
     ],
   },
@@ -108,8 +109,19 @@ export const jointHints: readonly Hint[] = [
     mistakes: [
       'The leader waits only for the commit of the entry that adds the learner.',
       'One acknowledgement is enough, or one of several learners.',
-      'The learner must reach the end of the log, which moves on under load.',
+      'The learner must reach the end of the log, which moves on under load, or a goal that moves with each heartbeat.',
+      'A learner may lack a fixed number of entries, however old they are.',
       'A new leader notes a commitIndex that is too low, or an added learner keeps its old matchIndex.',
+    ],
+  },
+  {
+    about: ['2G.34', 'commands-go-on'],
+    read: 'step 3 and "Keep accepting commands" in the handout of lab 2G',
+    lookAt: ['reconfigure', 'leaveJoint', 'clientRequest'],
+    mistakes: [
+      'A move waits until the whole log is committed. Only the latest configuration must be.',
+      'Each command restarts the heartbeat timer, so the leader never tries to leave the joint configuration.',
+      'The leader rejects commands while its configuration is joint or uncommitted.',
     ],
   },
   {

@@ -14,6 +14,7 @@ export const steadyHints: readonly Hint[] = [
       },
       'A candidate starts its next election without asking, or uses the pre-votes of an earlier term.',
       'The server counts denials, or counts a duplicate twice. A server that is alone waits for a response.',
+      'A server that asks ignores a snapshot of its leader, or clears its vote when it follows that leader again.',
       'The request has the next term instead of the current one, or the sender arms no election timer.',
     ],
   },
@@ -93,6 +94,16 @@ export const steadyHints: readonly Hint[] = [
     ],
   },
   {
+    about: ['2F.35', '2F.37'],
+    read: 'steps 2 and 3, and "Timeouts" in the handout of lab 2F',
+    lookAt: ['renewLease', 'listen', 'clientRequest'],
+    mistakes: [
+      'A lease or a round lasts for a heartbeat interval or two. Each must last for at least 150 ms.',
+      'Each command restarts the heartbeat timer, so the first round never starts.',
+      'Each command restarts the election timer, so a round never ends.',
+    ],
+  },
+  {
     about: ['2F.19', '2F.24', 'target-wins'],
     read: 'dissertation §3.10, and the end of §4.2.3',
     lookAt: ['transferLeadership', 'handleTimeoutNow', 'handleRequestVoteRequest'],
@@ -103,7 +114,7 @@ export const steadyHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2F.20', '2F.21', 'target-has-whole-log', 'transfer-stops-appends'],
+    about: ['2F.20', '2F.21', '2F.36', 'target-has-whole-log', 'transfer-stops-appends'],
     read: 'dissertation §3.10',
     lookAt: ['sendTimeoutNow', 'clientRequest', 'changeServers'],
     mistakes: [
@@ -111,6 +122,7 @@ export const steadyHints: readonly Hint[] = [
       'It looks at the target only when the request arrives, and not after each response.',
       'It rejects commands but not configurations, or ends the transfer as soon as it has sent TimeoutNow.',
       'The target obeys a TimeoutNow of an older term.',
+      'The leader takes a matchIndex of 0 for no answer, or waits until its last entry is committed.',
     ],
   },
   {

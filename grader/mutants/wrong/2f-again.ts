@@ -1,5 +1,5 @@
 /** Mutants of labs 2F and 2G in which a field has the wrong life: it is left from an earlier term, or ends too soon. */
-import { editsOf, mutantsOf } from '../mutant.ts';
+import { change, editsOf, mutantsOf } from '../mutant.ts';
 
 const transfer = editsOf('extensions/transfer.ts');
 const preVote = editsOf('extensions/pre-vote.ts');
@@ -161,6 +161,30 @@ export const mutants2GAgain = mutantsOf('2G', {
       learners(
         'mayLead(s, env) ? inner.electionTimeout',
         'mayLead(s, env) && !s.isRetired ? inner.electionTimeout',
+      ),
+    ],
+  },
+  'voters-outlive-their-entry': {
+    story: `A follower keeps the voters of a configuration that a new leader has replaced in its log, until one with a higher
+      index arrives. It counts its majorities among the wrong servers.`,
+    source: 'camunda/camunda#57393',
+    breaksSafety: true,
+    edits: [
+      learners('import { storedAt, voters }', 'import { configurationIndex, storedAt, voters }'),
+      learners(
+        '    ...inner,\n',
+        `    ...inner,
+        handleAppendEntriesRequest(s, m, env) {
+          const { state, effects } = inner.handleAppendEntriesRequest(s, m, env);
+          const [before, after] = [s, state].map((one) => configurationIndex(one, lastIndex(one)));
+          const kept = after < before ? { index: before, voters: voters(s, env) } : (state.kept ?? null);
+          return { state: { ...state, kept }, effects };
+        },\n`,
+      ),
+      change.configuration(
+        'return storedAt(s, lastIndex(s), env).voters ??',
+        `if (s.kept?.index > configurationIndex(s, lastIndex(s))) return s.kept.voters;
+        return storedAt(s, lastIndex(s), env).voters ??`,
       ),
     ],
   },

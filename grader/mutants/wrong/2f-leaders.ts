@@ -170,4 +170,62 @@ export const mutants2FLeaders = mutantsOf('2F', {
       "s.role === 'leader' && s.votesGranted.length > 1 && s.silent",
     ),
   },
+  'short-round': {
+    story: `A round of check-quorum lasts for 75 ms. One lost response deposes the leader of a bare majority.`,
+    source: 'hashicorp/raft#634',
+    edits: check("setTimer('election', electionTimeoutMaxMs)", "setTimer('election', 75)"),
+  },
+  'command-restarts-the-round': {
+    story: `Each command restarts the timer of the round. Under steady load, a leader without a majority never steps down.`,
+    source: 'dissertation §6.2',
+    edits: check(
+      '...afterResponses(inner, hear),',
+      `...afterResponses(inner, hear),
+      clientRequest: (state, command, env) =>
+        andThen(inner.clientRequest(state, command, env), (s) =>
+          s.role === 'leader' ? only(s, setTimer('election', electionTimeoutMaxMs)) : only(s)),`,
+    ),
+  },
+  'commands-postpone-the-first-round': {
+    story: `Each command restarts the heartbeat timer, which starts the first round. Under steady load, a leader without a
+      majority never steps down.`,
+    source: 'dissertation §6.2',
+    edits: change.replication(
+      'accepted(index, s.currentTerm),',
+      'accepted(index, s.currentTerm), armHeartbeatTimer(),',
+    ),
+  },
+  'no-transfer-with-an-empty-log': {
+    story: `A leader takes a matchIndex of 0 for no answer. It cannot hand over before the first command.`,
+    source: 'dissertation §3.10',
+    edits: transfer('const hasWholeLog = ', 'const hasWholeLog = s.matchIndex[to] > 0 && '),
+  },
+  'transfer-waits-for-a-commit': {
+    story: `A leader sends TimeoutNow only when its whole log is committed. After a restart of all servers, it cannot hand
+      over until a client sends a command.`,
+    source: 'dissertation §3.10',
+    edits: transfer(
+      'const hasWholeLog = ',
+      'const hasWholeLog = s.commitIndex === lastIndex(s) && ',
+    ),
+  },
+  'old-heartbeat-stops-the-target': {
+    story: `A target becomes a follower again when one more heartbeat of the old leader arrives. Its new term deposes that
+      leader, and nobody leads until an election timer fires.`,
+    source: 'hashicorp/raft#487',
+    edits: [
+      transfer(
+        '? inner.electionTimeout(s, env) :',
+        '? inner.electionTimeout({ ...s, targetIn: s.currentTerm + 1 }, env) :',
+      ),
+      transfer(
+        '    clientRequest: (s, command, env) =>',
+        `handleAppendEntriesRequest(s, m, env) {
+          const isStopped = s.role === 'candidate' && s.targetIn === s.currentTerm && m.term === s.currentTerm - 1;
+          return inner.handleAppendEntriesRequest(isStopped ? { ...s, role: 'follower' } : s, m, env);
+        },
+        clientRequest: (s, command, env) =>`,
+      ),
+    ],
+  },
 });

@@ -186,4 +186,35 @@ export const mutants2FPreVote = mutantsOf('2F', {
       ),
     ],
   },
+  'short-lease': {
+    story: `A lease lasts for 75 ms. After one lost heartbeat, a follower grants the pre-vote that deposes its leader.`,
+    source: 'dissertation §9.6',
+    edits: edit("'heartbeat', electionTimeoutMinMs", "'heartbeat', 75"),
+  },
+  'rejection-frees-the-vote': {
+    story: `A server that asks for pre-votes clears its vote when it rejects a request of the leader of its term. It can
+      then vote for a second candidate in that term.`,
+    source: 'microsoft/CCF#8094',
+    breaksSafety: true,
+    edits: [
+      edit('import { setTimer }', 'import { persist, setTimer }'),
+      edit(
+        'renewLease(inner.handleAppendEntriesRequest(s, m, env), m),',
+        `andThen(renewLease(inner.handleAppendEntriesRequest(s, m, env), m), (next) => {
+          const wasAsking = s.preVotes?.term === s.currentTerm && m.term === s.currentTerm;
+          const freed = { ...next, votedFor: null };
+          return wasAsking && m.prevLogIndex > lastIndex(s) ? only(freed, persist(freed)) : only(next);
+        }),`,
+      ),
+    ],
+  },
+  'asking-server-ignores-snapshots': {
+    story: `A server ignores snapshots while it asks for pre-votes. If it is far behind, it gets nothing else from its
+      leader, and asks for ever.`,
+    source: 'vesoft-inc/nebula#1769',
+    edits: edit(
+      'renewLease(inner.handleInstallSnapshotRequest(s, m, env), m),',
+      's.preVotes?.term === m.term ? only(s) : renewLease(inner.handleInstallSnapshotRequest(s, m, env), m),',
+    ),
+  },
 });

@@ -5,6 +5,7 @@ import { editsOf, mutantsOf } from '../mutant.ts';
 const preVote = editsOf('extensions/pre-vote.ts');
 const check = editsOf('extensions/check-quorum.ts');
 const learners = editsOf('extensions/learners.ts');
+const joint = editsOf('extensions/joint.ts');
 
 const imports = preVote('hasQuorum, peers }', 'hasQuorum, peers, voters }');
 const IS_STRANGER = '!peers(state, env).includes(m.from)';
@@ -152,5 +153,58 @@ export const mutants2GProgress = mutantsOf('2G', {
         'peers(s, env).filter((id) => voters(s, env).at(-1).includes(id)).map(',
       ),
     ],
+  },
+  'rejects-commands-while-joint': {
+    story: `A leader rejects commands while its configuration is joint. Each change of the voters stops the service.`,
+    source: '§6',
+    edits: learners(
+      '    ...inner,\n',
+      `    ...inner,
+      clientRequest: (s, command, env) =>
+        voters(s, env).length > 1 ? only(s, rejected(s.leaderId)) : inner.clientRequest(s, command, env),\n`,
+    ),
+  },
+  'leaves-joint-only-when-idle': {
+    story: `A leader leaves the joint configuration only when its whole log is committed. Under steady load, it never does.`,
+    source: '§6',
+    edits: [
+      joint('import { append }', "import { lastIndex } from '../log.ts';\nimport { append }"),
+      joint(
+        '|| !mayAppend(s)) return null',
+        '|| !mayAppend(s) || s.commitIndex < lastIndex(s)) return null',
+      ),
+    ],
+  },
+  'goal-moves-with-each-heartbeat': {
+    story: `A leader notes its commitIndex with each heartbeat. Under load, it never promotes a learner that is more than a
+      heartbeat away.`,
+    source: 'dissertation §4.2.1',
+    edits: learners(
+      '    ...inner,\n',
+      '    ...inner, heartbeatTimeout: (s, env) => inner.heartbeatTimeout(endRound(s), env),\n',
+    ),
+  },
+  'ten-entries-behind-is-enough': {
+    story: `A leader promotes a learner that lacks at most ten entries, however old they are. That learner may be down.`,
+    source: 'dissertation §4.2.1',
+    edits: learners('Math.max(goal, 1)', 'Math.max(goal - 10, 1)'),
+  },
+  'outgoing-voter-refuses-snapshots': {
+    story: `A server refuses a joint snapshot in which it is only an old voter. It gets no entries until the leader takes
+      another snapshot.`,
+    source: 'etcd-io/etcd#12631',
+    edits: learners(
+      '    ...inner,\n',
+      `    ...inner,
+      handleInstallSnapshotRequest(s, m, env) {
+        const [old, next] = m.snapshot.voters ?? [];
+        const isOutgoing = next !== undefined && old.includes(env.id) && !next.includes(env.id);
+        if (!isOutgoing) return inner.handleInstallSnapshotRequest(s, m, env);
+        const { from, to, term } = m;
+        const heartbeat = { type: 'AppendEntriesRequest', from, to, term, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+        const { state, effects } = inner.handleAppendEntriesRequest(s, heartbeat, env);
+        return { state, effects: effects.filter(({ type }) => type !== 'send') };
+      },\n`,
+    ),
   },
 });

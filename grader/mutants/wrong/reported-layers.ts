@@ -256,4 +256,48 @@ export const reported2H = mutantsOf('2H', {
       }`,
     ),
   },
+  'catch-up-is-not-written': {
+    story: `A follower postpones the write of a large batch, because it expects more. If none comes, it never acknowledges
+      the batch, and a leader that needs it commits nothing.`,
+    source: 'redpanda-data/redpanda#503',
+    edits: [
+      writes(
+        '{ ...before, ...state, next }',
+        `{ ...before, ...state, next, isCatchingUp: next === before.next ? before.isCatchingUp === true
+          : state.snapshot === before.snapshot && lastIndex(state) - lastIndex(before) >= 32 }`,
+      ),
+      writes('s.next === null || !isIdle', 's.next === null || !isIdle || s.isCatchingUp'),
+    ],
+  },
+  'stalled-follower-gets-only-heartbeats': {
+    story: `A leader sends no more entries to a follower that has left 128 requests unanswered, even when the responses
+      come. After a long stall of its disk, that follower gets only heartbeats.`,
+    source: 'hashicorp/raft#612',
+    edits: [
+      writes(
+        "const sent = effects.flatMap((one) => (one.type === 'send' ? [one.message] : []));",
+        `const unanswered = s.role === 'leader' ? { ...s.unanswered } : {};
+        const sent = effects.flatMap(({ type, message }) => {
+          if (type !== 'send') return [];
+          if (!(message.entries?.length > 0)) return [message];
+          unanswered[message.to] = (unanswered[message.to] ?? 0) + 1;
+          return [unanswered[message.to] > 128 ? { ...message, entries: [] } : message];
+        });`,
+      ),
+      writes('{ ...s, held }', '{ ...s, held, unanswered }'),
+      writes(
+        'layered(core.handleAppendEntriesResponse)',
+        `layered((s, m, env) => core.handleAppendEntriesResponse(
+          s.unanswered?.[m.from] > 128 ? s : { ...s, unanswered: { ...s.unanswered, [m.from]: 0 } }, m, env))`,
+      ),
+    ],
+  },
+  'full-cache-stops-the-writes': {
+    story: `A leader with more than 128 unstored entries waits for room, and so begins no write that would make room.`,
+    source: 'hashicorp/raft#579',
+    edits: writes(
+      's.next === null || !isIdle',
+      "s.next === null || !isIdle || (s.role === 'leader' && lastIndex(s) - s.ownMatchIndex > 128)",
+    ),
+  },
 });

@@ -97,11 +97,14 @@ export function mustEnterJoint(
   repair();
 }
 
-/** Nothing is committed until the returned function is called. */
-export function loseAcks(world: World): () => void {
-  const committed = Math.max(...real(world).map((server) => world.state(server).commitIndex));
-  world.record(`the network loses all acknowledgements beyond index ${committed}`);
-  return world.network.lose((m) => 'matchIndex' in m && m.matchIndex > committed);
+function highestCommitIndex(world: World): number {
+  return Math.max(...real(world).map((server) => world.state(server).commitIndex));
+}
+
+/** Nothing beyond this index is committed until the returned function is called. */
+export function loseAcks(world: World, index = highestCommitIndex(world)): () => void {
+  world.record(`the network loses all acknowledgements beyond index ${index}`);
+  return world.network.lose((m) => 'matchIndex' in m && m.matchIndex > index);
 }
 
 /** Set-up: the latest configuration of these servers is joint. */
@@ -120,7 +123,7 @@ export function onlyVotesOf(world: World, side: readonly ServerId[]): () => void
 /** Goal: these servers apply a new entry. Any server may lead, also one that is on its way out. */
 export function mustServe(world: World, servers: readonly ServerId[]): void {
   const until = world.now + PATIENCE_MS;
-  const old = Math.max(...real(world).map((server) => world.state(server).commitIndex));
+  const old = highestCommitIndex(world);
   let goal = Number.POSITIVE_INFINITY;
   const isDone = (): boolean => servers.every((server) => world.state(server).lastApplied >= goal);
   do {
