@@ -1,8 +1,9 @@
 /** Disks that are busy all the time, or stall for long. */
 import type { World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, aLeader, cluster, take, without } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { DEADLINE } from '../stage.ts';
+import { ALL_HEARD, DEADLINE } from '../stage.ts';
 import { atRest, expectApplied, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 
 const COMMANDS = 150;
@@ -25,8 +26,8 @@ export const load = scenarios(defaults, {
     title: 'A disk can stall for any time, and for any number of commands',
     story: `The disk of a follower stalls, and the other follower crashes. A command needs the stalled disk, which goes on
       after ${STALL_MS / 1_000} s. Only then must the command be committed. In a second stall, the other two servers first
-      commit ${COMMANDS} commands. Afterwards the disk of the leader stalls in the same two ways. At last, a follower
-      misses ${MISSED} commands, and must store them all before the next one can be committed.`,
+      commit ${COMMANDS} commands. Afterwards the disk of the leader stalls in the same two ways. At last, both
+      followers miss ${MISSED} commands. One returns, and must store them without another command.`,
     kind: 'safety',
     play(world) {
       atRest(world);
@@ -34,14 +35,7 @@ export const load = scenarios(defaults, {
         mustOutlastStall(world, role, { commands: 0, ms: STALL_MS });
         mustOutlastStall(world, role, { commands: COMMANDS, ms: 200 });
       }
-      const leader = aLeader(world);
-      const [away] = take(1, without(world, leader));
-      world.crash(away);
-      for (let n = 1; n <= MISSED; n += 1) world.propose(leader, n);
-      world.agree('missed', { withinMs: CATCH_UP_MS });
-      world.crash(take(1, without(world, aLeader(world), away))[0]);
-      world.restart(away);
-      world.agree('at last', { withinMs: CATCH_UP_MS });
+      mustStoreOneBatch(world);
     },
   },
   '2H.16': {
@@ -69,7 +63,7 @@ export const load = scenarios(defaults, {
 });
 
 /**
- * Goal: after a stall of this server's disk, the leader applies its log without another command, unless it is deposed.
+ * Goal: the cluster commits again after a stall of a follower's or the leader's disk.
  *
  * The third server stays up for most commands. With hundreds of uncommitted entries, a correct Raft that counts each of
  * them in each step would exceed the budget of a run.
@@ -93,12 +87,29 @@ function mustOutlastStall(
   world.propose(leader, `needs ${server}`);
   world.run(ms);
   disk.release();
-  const index = world.lastIndex(leader);
-  const isDone = (): boolean => {
-    const state = world.state(leader);
-    return state.role !== 'leader' || state.currentTerm > currentTerm || state.lastApplied >= index;
-  };
-  world.expect(`${leader} applies index ${index}`, isDone, CATCH_UP_MS);
+  mustApplyLog(world, leader, currentTerm);
   world.restart(third);
   world.agree(`after the stall of ${server}`, { withinMs: CATCH_UP_MS });
+}
+
+/** Goal: the only follower that is up stores the commands that it has missed, although no other one follows. */
+function mustStoreOneBatch(world: World): void {
+  const leader = aLeader(world);
+  const { currentTerm } = world.state(leader);
+  const [follower, third] = take(2, without(world, leader));
+  for (const server of [follower, third]) world.crash(server);
+  for (let n = 1; n <= MISSED; n += 1) world.propose(leader, n);
+  world.run(ALL_HEARD);
+  world.restart(follower);
+  mustApplyLog(world, leader, currentTerm);
+}
+
+/** Goal: the leader of this term applies its log without another command, unless it is deposed. */
+function mustApplyLog(world: World, leader: ServerId, term: number): void {
+  const index = world.lastIndex(leader);
+  const isDone = (): boolean => {
+    const { role, currentTerm, lastApplied } = world.state(leader);
+    return role !== 'leader' || currentTerm > term || lastApplied >= index;
+  };
+  world.expect(`${leader} applies index ${index}`, isDone, CATCH_UP_MS);
 }
