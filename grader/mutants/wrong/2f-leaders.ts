@@ -1,8 +1,21 @@
 /** Mutants of lab 2F: check-quorum and transfer. */
+import type { TimerName } from '../../../skeleton/contract/index.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { change, editsOf, mutantsOf } from '../mutant.ts';
 
 const check = editsOf('extensions/check-quorum.ts');
 const transfer = editsOf('extensions/transfer.ts');
+
+/** Each command restarts a timer of the leader. */
+function commandRestarts(timer: TimerName, ms: number): Edit {
+  return check(
+    '...afterResponses(inner, hear),',
+    `...afterResponses(inner, hear),
+    clientRequest: (state, command, env) =>
+      andThen(inner.clientRequest(state, command, env), (s) =>
+        s.role === 'leader' ? only(s, setTimer('${timer}', ${ms})) : only(s)),`,
+  );
+}
 
 export const mutants2FLeaders = mutantsOf('2F', {
   'no-check-quorum': {
@@ -178,22 +191,13 @@ export const mutants2FLeaders = mutantsOf('2F', {
   'command-restarts-the-round': {
     story: `Each command restarts the timer of the round. Under steady load, a leader without a majority never steps down.`,
     source: 'dissertation §6.2',
-    edits: check(
-      '...afterResponses(inner, hear),',
-      `...afterResponses(inner, hear),
-      clientRequest: (state, command, env) =>
-        andThen(inner.clientRequest(state, command, env), (s) =>
-          s.role === 'leader' ? only(s, setTimer('election', electionTimeoutMaxMs)) : only(s)),`,
-    ),
+    edits: commandRestarts('election', 300),
   },
   'commands-postpone-the-first-round': {
     story: `Each command restarts the heartbeat timer, which starts the first round. Under steady load, a leader without a
       majority never steps down.`,
     source: 'dissertation §6.2',
-    edits: change.replication(
-      'accepted(index, s.currentTerm),',
-      'accepted(index, s.currentTerm), armHeartbeatTimer(),',
-    ),
+    edits: commandRestarts('heartbeat', 50),
   },
   'no-transfer-with-an-empty-log': {
     story: `A leader takes a matchIndex of 0 for no answer. It cannot hand over before the first command.`,
