@@ -160,3 +160,14 @@ it('a report does not blame the code that packs each result', async () => {
   expect(report).toContain('both apply');
   expect(report).not.toContain('kv.ts');
 });
+
+it('a report shortens a long key', async () => {
+  const edits = inService.client(
+    'if (s.operation === null)',
+    'if (s.operation === null || s.operation.key.length > 999)',
+  );
+  const [mutant = expect.fail()] = mutantsOf('3A', { stalls: { story: '', source: '', edits } });
+  expect(await reportOn(mutant, '3A.3')).toMatch(
+    /put of "[a-z]+…[a-z]{1,40}" should have returned/,
+  );
+});

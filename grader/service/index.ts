@@ -10,6 +10,7 @@ export {
   READS_SKIP_THE_LOG,
   serviceProperties,
 } from './properties/index.ts';
+export { valueText } from './report/call-words.ts';
 export {
   type SentPacket,
   type ServiceScenario,

@@ -1,11 +1,12 @@
 /** Lab 3A: many clients, a busy server and a slow network. */
+import type { Operation } from '../../skeleton/contract/service.ts';
 import { allMustGetTurns, mustReturnDespite, repeatable, SLOW } from '../shared/service/load.ts';
 import {
   type ServiceDefaults,
   serviceCluster,
   serviceScenarios,
 } from '../shared/service/scenarios.ts';
-import { append, cas, get, put } from '../shared/service/stage.ts';
+import { append, cas, get, put, remove, type ServiceStage } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'safety',
@@ -14,21 +15,39 @@ const defaults: ServiceDefaults = {
   setup: serviceCluster([1]),
 };
 
-const CROWD = 140;
+const GROUP = 20;
+
+/** Returns the nth key. Keys that only count up seldom share a hash, so these are irregular. */
+const keyOf = (n: number): string => `key ${((n + 1) ** 5).toString(36)}`;
+
+/** Goal: new clients run their operations at the same time. Each has a key of its own, numbered from `first`. */
+function newGroup(
+  stage: ServiceStage,
+  first: number,
+  ...operations: readonly ((key: string) => Operation)[]
+): void {
+  const clients = Array.from({ length: GROUP }, () => stage.client());
+  for (const operationOn of operations) {
+    for (const [place, client] of clients.entries())
+      client.calls(operationOn(keyOf(first + place)));
+    for (const client of clients) client.finishes();
+  }
+}
 
 export const load = serviceScenarios(defaults, {
   '3A.16': {
     name: 'large-store',
     title: 'The service keeps many keys and many sessions',
-    story: `One client misses a reply and stays away. Then ${CROWD} new clients write, twenty at a time, each to a key of
-      its own. No key and no session may be lost, so the absent client's retry must still be recognized.`,
+    story: `One client misses a reply and stays away. Then 140 new clients come, ${GROUP} at a time. They write 100 keys,
+      delete the oldest ones, and overwrite and delete the newest ones. No key may be lost or come back, and the
+      absent client's retry must still be recognized.`,
     play(stage) {
       stage.regular().missesReplyTo(append('x', 'a'));
-      for (let left = CROWD; left > 0; left -= 20) {
-        const clients = Array.from({ length: 20 }, () => stage.client());
-        for (const client of clients) client.calls(append(`key of ${client.id}`, client.id));
-        for (const client of clients) client.finishes();
+      for (let first = 0; first < 100; first += GROUP) {
+        newGroup(stage, first, (key) => append(key, key));
       }
+      newGroup(stage, 0, remove);
+      newGroup(stage, 100 - GROUP, (key) => put(key, 'a'), remove);
     },
   },
   '3A.17': {

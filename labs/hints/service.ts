@@ -210,7 +210,7 @@ const reads: readonly Hint[] = [
       'The leader does not count itself, or checks for a majority only when an answer arrives.',
       'A read waits for an entry of the current term, but nobody proposes one.',
       'A read compares `lastApplied` with a term, and not with an index.',
-      'A lost question is never repeated, and its round blocks all later reads.',
+      'A lost question is never repeated, or only a few times, and its round blocks all later reads.',
       'A read that arrives during a round replaces the waiting one, or goes through the log.',
       'A round answers only one of its reads, or a timeout replaces it before its confirmations can arrive.',
       'Writes wait until no round is open.',

@@ -358,4 +358,17 @@ export const mutants3D = mutantsOf('3D', {
       ),
     ],
   },
+  'leader-falls-asleep-with-reads': {
+    story: `A timer repeats the probes of the open round, but stops after a second without an answer. The round then blocks
+      all reads, also when the network works again.`,
+    source: 'compare tikv/tikv#6439',
+    edits: [
+      ...probesByTimer(`if (s.round === null || s.ticks === 10) return { state: s, effects: [] };
+      return { state: { ...s, ticks: s.ticks + 1 }, effects: again(s, env) };`),
+      inService.reads(
+        'return { state, effects: probes(round, env) };',
+        'return { state: { ...state, ticks: 0 }, effects: again(state, env) };',
+      ),
+    ],
+  },
 });

@@ -22,6 +22,34 @@ export const reported3A = mutantsOf('3A', {
       ),
     ],
   },
+  'write-takes-the-first-free-slot': {
+    story: `The store is a hash table with open addressing. A write takes the slot of a deleted key, although its own key
+      comes later. After a delete, the older value is back.`,
+    source: 'jamesroutley/write-a-hash-table#42',
+    edits: [
+      inService.store(
+        'lookup(store, key) ?? null',
+        'lookup(store, slotFor(store, key, false))?.[1] ?? null',
+      ),
+      inService.store(
+        'type JsonMap, lookup, withKey, withoutKey }',
+        'type JsonMap, lookup, withKey as withSlot }',
+      ),
+      inService.store(
+        'export type Store',
+        `function slotFor(store, key, takesDeleted) {
+          for (let slot = [...key].reduce((hash, letter) => (hash * 151 + letter.charCodeAt(0)) % 53, 0); ; slot++) {
+            const pair = lookup(store, String(slot));
+            if (pair === undefined || (pair === null ? takesDeleted : pair[0] === key)) return String(slot);
+          }
+        }
+        const withKey = (store, key, value) => withSlot(store, slotFor(store, key, true), [key, value]);
+        const withoutKey = (store, key) =>
+          valueAt(store, key) === null ? store : withSlot(store, slotFor(store, key, false), null);
+        export type Store`,
+      ),
+    ],
+  },
   'long-key-is-an-error': {
     story: `The store throws an error at a key of more than 32,768 characters. The entry is committed, so the server fails
       again after each restart.`,

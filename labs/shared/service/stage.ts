@@ -5,11 +5,12 @@
  * client that asks all servers, reads on followers. So it arranges a situation as well as it can, and demands nothing of
  * the way. The properties judge the replies, and only `Caller.does` and `heal` demand progress.
  */
-import type {
-  LinkState,
-  Operations,
-  SentPacket,
-  ServiceWorld,
+import {
+  type LinkState,
+  type Operations,
+  type SentPacket,
+  type ServiceWorld,
+  valueText,
 } from '../../../grader/service/index.ts';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
@@ -64,7 +65,7 @@ export class Caller {
   finishes(): this {
     if (this.waits(PROGRESS_MS)) return this;
     const { type, key } = this.#world.client(this.id)?.open?.operation ?? get('');
-    const call = `${this.id}'s ${type} of ${JSON.stringify(key)}`;
+    const call = `${this.id}'s ${type} of ${valueText(key)}`;
     return this.#world.stalled(
       `${call} should have returned within ${PROGRESS_MS / 1000} s. It never did`,
       this.id,
