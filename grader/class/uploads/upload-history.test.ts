@@ -103,6 +103,17 @@ describe('unchanged code', () => {
     expect(record).toMatchObject({ submitted: day(1), later: [day(2)] });
   });
 
+  it.each([false, true])('of release 0.1.0 is a repair only if declared: %s', (isRepair) => {
+    const old = recordAfter({ code: 'all files', submitted: day(1) });
+    const records: SubmissionRecord[] = [{ ...old, coversAllFiles: true }];
+    const attempt = { submitted: day(1), isLate: null, files: async () => [] };
+    const submission = { id: 'ada', people: [person], attempts: [attempt], records };
+    const graded = { at: 0, hash: 'a', from: attempt };
+    const facts = uploadFactsOf(isRepair ? { ...submission, isRepair } : submission, graded);
+    expect(facts).toMatchObject({ submitted: day(1), later: [] });
+    expect([facts.isRepaired ?? false, facts.previous]).toEqual([isRepair, undefined]);
+  });
+
   it('stays on time on Canvas', () => {
     const record = recordAfter({ code: 'a', isLate: false }, { code: 'a', isLate: true });
     expect(record.isLate).toBe(false);

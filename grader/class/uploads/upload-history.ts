@@ -73,7 +73,7 @@ function identityOf(
 }
 
 function timesOf(submission: ClassSubmission, graded: GradedUpload): UploadFacts {
-  const { attempts, rows: allRows = [], records = [] } = submission;
+  const { attempts, rows: allRows = [], records = [], isRepair } = submission;
   const attempt = attempts[graded.at];
   if (attempt === undefined) {
     const listed = allRows.map((row) => ({
@@ -83,7 +83,11 @@ function timesOf(submission: ClassSubmission, graded: GradedUpload): UploadFacts
     }));
     return { submitted: null, isLate: null, listed, earlier: [], later: [] };
   }
-  const same = attempt.record ?? records.find((one) => codeHashOf(one) === graded.hash);
+  // A hash that covers all files cannot be compared, so the identity of the upload decides.
+  const hasSameCode = (record: SubmissionRecord): boolean =>
+    codeHashOf(record) === graded.hash ||
+    (record.coversAllFiles === true && !isRepair && orderInExport(attempt, record) === 'same');
+  const same = attempt.record ?? records.find(hasSameCode);
   const repair = repairOf(submission, graded, same);
   const known =
     repair ?? (same === undefined ? newUpload(submission, graded) : sameCode(same, graded));
