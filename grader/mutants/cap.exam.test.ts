@@ -16,12 +16,8 @@ it.each(shard(habitsInLabs, []))('lab $lab.id does not cap $raft.id', async ({ r
   expect(gradeLab(lab, grades).cap).toBe(null);
 });
 
-const capped = mutants.filter(isUnsafe);
+// `cap-scripted.exam.test.ts` has the unsafe mutants.
 const harmlessMutants = mutants.filter((mutant) => !isUnsafe(mutant));
-
-it.each(shard(capped))('$id is capped', async (mutant) => {
-  expect(await cappingRule(mutant)).not.toBe(null);
-});
 
 it.each(shard(harmlessMutants, []))('$id is not capped', async (mutant) => {
   expect(await cappingRule(mutant), 'add `breaksSafety: true` if the bug is unsafe').toBe(null);
