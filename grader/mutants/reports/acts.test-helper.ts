@@ -43,6 +43,9 @@ const PAST_TENSE: Readonly<Record<string, string>> = { deletes: 'deleted', appen
 const ACT =
   /(?<!\b(?:has|had|have|already|not|never|is|are|was|be|the|an|and|it) )\b(applied|deleted|appended|sent|persisted) (?!no\b|nothing\b|it no\b|s\d+ no\b)(?=(.*?)(?:, but |$))|\b(deletes|appends) (?=([^,]*))/g;
 
+/** A server that begins a clause, and is not part of a list such as `s1, s2 and s3`. */
+const SUBJECT = /(?<=^|[.,:] |but )s\d+\b(?!(?:,| and) s\d)/g;
+
 /**
  * Returns the sentences that name an act which no fitting step has done. The subject of a verb is the last server that
  * begins a clause before it. The first verb is about the event `#n` with which a sentence begins, if it has one.
@@ -57,7 +60,7 @@ export function falseActsIn(
     const named = steps.find((step) => step.n === Number(n));
     return [...sentence.matchAll(ACT)].some((match) => {
       const [verb = '', object = ''] = match.slice(1).filter((part) => part !== undefined);
-      const subjects = sentence.slice(0, match.index).match(/(?<=^|[.,:] |but )s\d+\b/g);
+      const subjects = sentence.slice(0, match.index).match(SUBJECT);
       const subject = subjects?.at(-1);
       if (subject === undefined) return false;
       const own = steps.filter(({ server }) => nameOf(server) === subject);

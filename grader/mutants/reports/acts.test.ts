@@ -21,6 +21,7 @@ it.each([
   const correct = [
     `#${loss}: s1 deleted its entry at index 5 on electionTimeout in term 1`,
     `In #${loss}, s1 had a heartbeat timeout, but sent nothing to s2.`,
+    `#${loss}: s1 is asked to change the servers to s1, s2 and s3, and deletes its log from index 5`,
   ];
   expect(falseActsIn([...correct, sentence], events)).toEqual([sentence]);
 });
