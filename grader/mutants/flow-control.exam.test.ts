@@ -29,7 +29,7 @@ async function failuresIn(lab: Lab, edits: readonly Edit[]) {
 /** In these scenarios, the test plays a follower that knows only whole snapshots. */
 const WITHOUT_CHUNKS = [
   ...['2D.23', '2D.24', '2D.44', '2D.25', '2D.26', '2D.33', '2D.41'],
-  ...['2E.43', '2E.46'],
+  ...['2E.43', '2E.46', '2E.50'],
 ];
 
 const raftLabs = labs.filter(isRaftLab);

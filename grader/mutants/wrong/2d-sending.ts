@@ -154,13 +154,14 @@ export const mutants2DSending = mutantsOf('2D', {
     ],
   },
   'large-snapshot-is-not-sent': {
-    story: `A leader drops every message of more than 65,535 characters. A follower that needs a larger snapshot never
-      catches up.`,
+    story: `A leader sends no snapshot of more than 65,535 characters, but only the entries after it. A follower that needs
+      such a snapshot rejects them forever.`,
     source: '§7',
     edits: change.replication(
-      'if (snapshot !== null && isGone) {',
-      `if (isGone && JSON.stringify(snapshot).length > 0xffff) return { type: 'note', text: 'too large' };
-  if (snapshot !== null && isGone) {`,
+      'const isGone =',
+      `const isTooLarge = nextIndexOf(s, to) <= baseIndex(s) && JSON.stringify(snapshot).length > 0xffff;
+  if (isTooLarge) s = { ...s, nextIndex: { [to]: baseIndex(s) + 1 } };
+  const isGone =`,
     ),
   },
 });
