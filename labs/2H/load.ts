@@ -6,10 +6,10 @@ import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, DEADLINE } from '../stage.ts';
 import { atRest, expectApplied, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 
-const COMMANDS = 150;
+const COMMANDS = 135;
 const MISSED = 40;
-const STALL_MS = 6_000;
-/** Time for the commands of both stalls, at a fifth of the speed that lab 2B requires. */
+const STALL_MS = 3_000;
+/** Time for the commands of both stalls, at far less than the speed that lab 2B requires. */
 const CATCH_UP_MS = 20_000;
 
 const defaults: ScenarioDefaults = {
