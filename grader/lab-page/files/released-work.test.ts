@@ -35,6 +35,23 @@ it.each([
   }
 });
 
+it('the work of release 0.17.0 keeps its progress, and that of each version', () => {
+  const file = filesOfRelease('0.17.0')('lab-page.json');
+  const browser = new FakeBrowser(Object.entries(JSON.parse(readFileSync(file, 'utf8'))));
+  const work = browser.open({ 'raft.ts': '// raft\n', 'log.ts': '// log\n' });
+  const files = { 'raft.ts': '// mine\n', 'log.ts': '// log\n', 'votes.ts': '' };
+  expect([work.files.value, work.notice.value, work.lab]).toEqual([files, null, '2B']);
+  expect(work.downloaded.value).toMatchObject({ files });
+  expect(work.steps.progress.raft?.steps).toEqual({ '2A 2': true });
+  const versions = work.earlier.value.map(({ reason, progress }) => [reason, progress?.raft?.steps]);
+  expect(versions).toEqual([
+    ['At the start of a visit', { '2A 2': true }],
+    ['After passing step 2 of lab 2A', { '2A 2': true }],
+    ['Before starting again', { '2A 1': true }],
+    ['After passing step 1 of lab 2A', { '2A 1': true }],
+  ]);
+});
+
 describe('work in version 1 of the format', () => {
   const files = { 'raft.ts': 'new', 'log.ts': 'log\n', 'Specify.tla': 'new', 'Toy.tla': 'new' };
   const old = { ...SKELETON, 'raft.ts': 'old', 'Specify.tla': 'old' };

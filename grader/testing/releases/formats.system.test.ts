@@ -8,6 +8,8 @@ import { readResults } from '../../class/formats/read-results.ts';
 import { readPolicy } from '../../class/gradebook/late/late-policy.ts';
 import { manifestText } from '../../class/manifest.ts';
 import { readManifest } from '../../class/upgrade/manifest.ts';
+import { formatTermFacts } from '../../class/term-file/format.ts';
+import { readTermFacts } from '../../class/term-file/store.ts';
 import { prepareSubmission, withDisks } from '../../cli/cluster/prepare-submission.ts';
 import { readReports } from '../../cli/common/reports-file.ts';
 import { readCourse } from '../../grade/course/read.ts';
@@ -265,5 +267,41 @@ describe('the new formats of release 0.16.0', () => {
   it('a link has the run of its download', () => {
     const stored = (path: string): string => readFileSync(filesOfRelease('0.16.0')(path), 'utf8');
     expect(readRunLink(stored('link.txt'))).toEqual(readTimedSchedule(stored('schedule.json')));
+  });
+});
+
+describe('the new formats of release 0.17.0', () => {
+  const at = filesOfRelease('0.17.0');
+  const text = (path: string): string => readFileSync(at(path), 'utf8');
+
+  it.each([
+    ['grade.json', 8],
+    ['grade.json.reports', 2],
+    ['results/submissions/bob/reports.json', 1],
+    ['results/submissions/bob/submission.json', 5],
+    ['term/term.json', 1],
+  ])('%s has version %i', (file, version) => {
+    expect(JSON.parse(text(file))).toMatchObject({ version });
+  });
+
+  it('term.json and the reports of a grade are read whole', () => {
+    expect(formatTermFacts(readTermFacts(at('term')))).toBe(text('term/term.json'));
+    const { reports } = JSON.parse(text('grade.json.reports'));
+    expect(reports).not.toEqual([]);
+    expect(readReports(at('grade.json'))).toEqual(reports);
+  });
+
+  it("the term gives the same grades without its lists, and still knows the kit's entries", async () => {
+    expect(text('term/course.yaml')).toMatch(/^version: 4$/m);
+    const gradebook = async (...options: string[]): Promise<string> => {
+      const files = ['--course', at('term/course.yaml'), '--out', at('now.csv')];
+      const printed = await raftLab('class', 'gradebook', ...files, ...options);
+      expect(printed.code, printed.text).toBe(0);
+      return text('now.csv');
+    };
+    expect(await gradebook()).toBe(text('term/table.csv'));
+    // The worksheet has the kit's first grade for Cyd, and an entry by hand for Dee.
+    const worksheet = ['--worksheet', at('term/sheet-after.csv')];
+    expect(await gradebook(...worksheet)).toBe(text('term/import.csv'));
   });
 });
