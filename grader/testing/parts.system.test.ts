@@ -17,7 +17,7 @@ const SHARDS = PARTS.slice(1);
 const STUBS = [
   ...['npm', 'node', 'java', 'bwrap', 'chromium', 'parallel', 'cvc5'].map((name) => `bin/${name}`),
   ...['go', 'nodes', 'slurm', 'workflows'].map((name) => `.ci/${name}`),
-  'node_modules/.bin/raft-lab',
+  ...['raft-lab', 'tsc'].map((name) => `node_modules/.bin/${name}`),
 ];
 
 /** Runs a copy of the script, whose commands do nothing. */

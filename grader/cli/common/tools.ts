@@ -37,6 +37,7 @@ const $ = shell({
 /** The most important check comes first: code that does not compile fails the others, too. */
 export const tools: readonly Tool[] = [
   { name: 'types (tsc)', run: () => finding($`tsc --noEmit`) },
+  { name: 'types of the slow tests (tsc)', run: () => finding($`tsc --noEmit -p grader`) },
   { name: 'types of the viewer (tsc)', run: () => finding($`tsc --noEmit -p grader/viewer`) },
   {
     name: 'types of the lab page (tsc)',

@@ -43,7 +43,10 @@ it('the work of release 0.17.0 keeps its progress, and that of each version', ()
   expect([work.files.value, work.notice.value, work.lab]).toEqual([files, null, '2B']);
   expect(work.downloaded.value).toMatchObject({ files });
   expect(work.steps.progress.raft?.steps).toEqual({ '2A 2': true });
-  const versions = work.earlier.value.map(({ reason, progress }) => [reason, progress?.raft?.steps]);
+  const versions = work.earlier.value.map(({ reason, progress }) => [
+    reason,
+    progress?.raft?.steps,
+  ]);
   expect(versions).toEqual([
     ['At the start of a visit', { '2A 2': true }],
     ['After passing step 2 of lab 2A', { '2A 2': true }],
