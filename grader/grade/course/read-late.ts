@@ -65,7 +65,7 @@ function parseExtension(
   if (day === '' || !new Date(day).toJSON()?.startsWith(day)) {
     source.refuse(
       path,
-      `the extension "${text}" must be a number of days, or a date such as 2026-12-04 or 2026-12-04 12:00.`,
+      `the extension "${text}" must be a number of days, or a date such as 2026-12-04 or 2026-12-04 12:00. Leave out the time zone, because that of the due date counts.`,
     );
   }
   if (due !== null && day < due.slice(0, day.length))
