@@ -7,6 +7,7 @@ import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';
 import type { TestedRaft } from './mutant.ts';
 import { type MutationTestOptions, planFor } from './mutation-test.ts';
+import { inService } from './service-edits.ts';
 import { correctServices, wrongServices } from './services.ts';
 
 const scenarios = serviceLabs(allLabs).flatMap((lab) => lab.scenarios);
@@ -32,6 +33,19 @@ describe('the labs', () => {
     const labs = labsOf(variant).map(({ id }) => id);
     const only = scenarios.filter(({ search }) => search === undefined).map(({ id }) => id);
     expect(await failuresOf(variant, { labs, only, seeds: 1 })).toEqual([]);
+  });
+});
+
+describe('3D.2', () => {
+  it('does not count the late copies of a write as entries of the reads', async () => {
+    const parts = correctServices.filter(({ id }) => ['forwards', 'asks-all-servers'].includes(id));
+    const edits = [
+      ...parts.flatMap((variant) => variant.edits),
+      inService.client('RETRY_MS = 200', 'RETRY_MS = 100'),
+      inService.batches('if (s.isProposing || !isWanted)', 'if (!isWanted)'),
+    ];
+    const tested = { ...(parts[0] ?? expect.fail()), id: 'many-copies', edits };
+    expect(await failuresOf(tested, { labs: ['3D'], only: ['3D.2'], seeds: 3 })).toEqual([]);
   });
 });
 

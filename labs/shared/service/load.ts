@@ -29,9 +29,10 @@ export function repeatable(stage: ServiceStage, client: Caller, operation: Opera
  * at once, so the client's request is never the newest.
  */
 export function mustReturnDespite(world: ServiceWorld, client: Caller, load: SteadyLoad): void {
+  const began = world.now;
   let flying: readonly SentPacket[] = [];
   for (let seen = 0; client.isWaiting;) {
-    mustNotStarve(world, client, load.of);
+    mustNotStarve(world, client, load.of, began);
     load.request();
     flying = [...flying, ...world.packets.slice(seen)].filter(
       ({ origin, fate }) => origin.from === client.id && fate === 'flying',
@@ -48,6 +49,7 @@ export function allMustGetTurns(
   clients: readonly Caller[],
   turns: number,
 ): void {
+  const began = world.now;
   const calls = new Map<Caller, number>();
   const isIdle = ({ isWaiting }: Caller): boolean => !isWaiting;
   const callsOf = (client: Caller): number => calls.get(client) ?? 0;
@@ -57,15 +59,24 @@ export function allMustGetTurns(
       client.calls(put(client.id, `${callsOf(client)}`));
     }
     world.until(() => clients.some(isIdle), PROGRESS_MS);
-    for (const client of clients) mustNotStarve(world, client, 'writes');
+    for (const client of clients) mustNotStarve(world, client, 'writes', began);
   }
   for (const client of clients) client.finishes();
 }
 
-/** Goal: the client has no open call whose time is over. */
-function mustNotStarve(world: ServiceWorld, { id }: Caller, load: SteadyLoad['of']): void {
+/**
+ * Goal: the client has no open call whose time is over.
+ *
+ * @param began - The start of the load. An older call may have waited for the network until then.
+ */
+function mustNotStarve(
+  world: ServiceWorld,
+  { id }: Caller,
+  load: SteadyLoad['of'],
+  began: number,
+): void {
   const call = world.client(id)?.open ?? null;
-  if (call === null || world.now < call.calledAt + PROGRESS_MS) return;
+  if (call === null || world.now < Math.max(call.calledAt, began) + PROGRESS_MS) return;
   const seen = `${id}'s ${call.operation.type} should have returned within ${PROGRESS_MS / 1000} s of steady ${load}`;
   world.stalled(`${seen}. It never did`, id);
 }
