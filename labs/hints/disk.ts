@@ -19,6 +19,7 @@ export const diskHints: readonly Hint[] = [
     lookAt: ['handleStored', 'settle'],
     mistakes: [
       'The server counts notices, or takes each one for the notice of its latest write. Compare the number.',
+      'A late notice lowers the number of the last finished write. Keep the highest one.',
       'A change arrives during a write, and no write begins for it when the disk is free again.',
       'A response waits for the write in flight, but only the next write has its entry.',
     ],

@@ -112,6 +112,7 @@ export const jointHints: readonly Hint[] = [
       'The learner must reach the end of the log, which moves on under load, or a goal that moves with each heartbeat.',
       'A learner may lack a fixed number of entries, however old they are.',
       'A new leader notes a commitIndex that is too low, or an added learner keeps its old matchIndex.',
+      'The leader keeps to an old request while it waits for a learner. Only the latest request counts.',
     ],
   },
   {

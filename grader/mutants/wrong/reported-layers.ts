@@ -14,6 +14,12 @@ const APPENDS = 'layered(core.handleAppendEntriesRequest)';
 const TIMER_IMPORT = "import { setTimer } from '../effects.ts';";
 const WITH_PERSIST = "import { persist, setTimer } from '../effects.ts';";
 
+/** The text and the replacement that make a handler do nothing once its server has shut down. */
+function silentAfterShutdown(message: string): [find: string, replace: string] {
+  const head = `m: ${message},\n  env: Environment,\n): Step {`;
+  return [head, `${head}\n  if (state.isShutDown) return { state, effects: [] };`];
+}
+
 export const reported2E = mutantsOf('2E', {
   'restart-skips-uncommitted-configurations': {
     story: `A restarted server reads configurations only up to the commitIndex that it has stored. A leader of two removes
@@ -86,6 +92,24 @@ export const reported2E = mutantsOf('2E', {
       "payload.kind === 'config' ? leader.commitIndex : commitIndexOfLeader(leader, env)",
     ),
   },
+  'newcomer-takes-an-old-configuration-for-its-removal': {
+    story: `A follower shuts down if its latest configuration is committed and lacks it. A new server copies a long log, and
+      one batch ends before the entry that adds it. It counts in majorities, but never responds again.`,
+    source: 'hashicorp/vault#32099',
+    edits: [
+      change.replication('import { belongs, ', 'import { belongs, configuration, '),
+      change.replication(...silentAfterShutdown('AppendEntriesRequest')),
+      change.snapshot(...silentAfterShutdown('InstallSnapshotRequest')),
+      change.election(...silentAfterShutdown('RequestVoteRequest')),
+      change.replication(
+        'return {\n    state: stored.state,',
+        `const hasGrown = stored.state.log !== follower.log;
+        const isRemoved = hasGrown && configuration(stored.state, env).length > 0 && !belongs(stored.state, env);
+        return {
+          state: isRemoved ? { ...stored.state, isShutDown: true } : stored.state,`,
+      ),
+    ],
+  },
 });
 
 export const reported2F = mutantsOf('2F', {
@@ -135,6 +159,27 @@ export const reported2F = mutantsOf('2F', {
       clientRequest: (s, command, env) =>`,
     ),
   },
+  'asking-server-rolls-back-when-it-follows': {
+    story: `A server that asks for pre-votes deletes its uncommitted entries when it hears from a leader again. It had
+      acknowledged them, so the leader never sends them again, and the next leader can lack a committed entry.`,
+    source: 'microsoft/CCF#7620',
+    breaksSafety: true,
+    edits: [
+      preVote('import { setTimer }', 'import { persist, setTimer }'),
+      preVote('import { isUpToDate,', 'import { baseIndex, isUpToDate,'),
+      preVote(
+        'renewLease(inner.handleAppendEntriesRequest(s, m, env), m),',
+        `{
+          const isAsking = s.role !== 'leader' && s.preVotes?.term === s.currentTerm;
+          const rollsBack = isAsking && m.term >= s.currentTerm && lastIndex(s) > s.commitIndex;
+          const cut = rollsBack ? { ...s, log: s.log.slice(0, s.commitIndex - baseIndex(s)) } : s;
+          const step = renewLease(inner.handleAppendEntriesRequest(cut, m, env), m);
+          const mustWrite = rollsBack && !step.effects.some(({ type }) => type === 'persist');
+          return mustWrite ? only(step.state, persist(step.state), ...step.effects) : step;
+        },`,
+      ),
+    ],
+  },
 });
 
 export const reported2G = mutantsOf('2G', {
@@ -183,6 +228,23 @@ export const reported2G = mutantsOf('2G', {
         'if (votesIn(storedAt(s, s.commitIndex, env)))',
         'if (s.restartedIn === configurationIndex(s, lastIndex(s)) || votesIn(storedAt(s, s.commitIndex, env)))',
       ),
+    ],
+  },
+  'first-request-holds-until-its-learners-catch-up': {
+    story: `A leader that has added a future voter keeps to that request until the server has caught up, with no time limit.
+      The server never does, and the administrator asks for another one. This leader never makes that change.`,
+    source: 'typesense/typesense#3014',
+    edits: [
+      joint(
+        '? reconfigure(s, m.body, env)',
+        '? reconfigure(s, s.pending?.term === s.currentTerm ? s.pending.wanted : m.body, env)',
+      ),
+      joint(
+        'return enter(added.reduce(meet, s),',
+        `const pending = added.some((id) => wanted.voters.includes(id)) ? { term: s.currentTerm, wanted } : null;
+        return enter(added.reduce(meet, { ...s, pending }),`,
+      ),
+      joint('isReady ? enter(s,', 'isReady ? enter({ ...s, pending: null },'),
     ],
   },
 });
@@ -298,6 +360,29 @@ export const reported2H = mutantsOf('2H', {
     edits: writes(
       's.next === null || !isIdle',
       "s.next === null || !isIdle || (s.role === 'leader' && lastIndex(s) - s.ownMatchIndex > 128)",
+    ),
+  },
+  'no-op-counts-as-stored': {
+    story: `A leader counts its own copy of a no-op without waiting for the write. With one follower, it commits the no-op
+      and an older entry. It crashes without the no-op, and votes for a server that replaces the older entry.`,
+    source: 'databendlabs/openraft#1125',
+    breaksSafety: true,
+    edits: writes(
+      'const sending = holdMessages({ ...before, ...state, next }, effects);',
+      `const isNoop = state.role === 'leader' && lastIndex(state) > lastIndex(before) && state.log.at(-1)?.payload.kind === 'noop';
+      const counted = isNoop ? { ownMatchIndex: lastIndex(state) } : {};
+      const sending = holdMessages({ ...before, ...state, next, ...counted }, effects);`,
+    ),
+  },
+  'late-notice-lowers-the-finished-write': {
+    story: `A server remembers the number of the last notice, and not the highest. After a late notice, its idle disk seems
+      busy. It waits for a notice that it already had, and never begins another write. During a write, a second late
+      notice seems new, and counts for that write.`,
+    source: 'databendlabs/openraft#1960',
+    breaksSafety: true,
+    edits: writes(
+      'return { state: before, effects: [] };',
+      'return { state: { ...before, stored: m.body.write }, effects: [] };',
     ),
   },
 });
