@@ -49,9 +49,11 @@ export const finding = serviceScenarios(defaults, {
   },
   '3B.3': {
     name: 'leader-in-minority',
-    title: 'A client leaves a leader that cannot commit',
+    title: 'A client leaves the servers that cannot commit',
     story: `The leader and one follower are partitioned from the other three servers. The client reaches all five. The
-      old leader still accepts its request, and the follower still names that leader. The client must try the others.`,
+      old leader still accepts its request, and the follower still names that leader. The client must try the others.
+      Then each server in turn is partitioned and restarts, so it knows no leader. It answers every request, and no
+      timeout moves a client on. New clients and old ones must still come to the majority.`,
     setup: serviceCluster([5]),
     play(stage, { servers }) {
       const client = stage.regular();
@@ -61,6 +63,14 @@ export const finding = serviceScenarios(defaults, {
         const place = (servers.indexOf(leader) + distance) % servers.length;
         stage.isolate(leader, ...take(1, servers.slice(place)));
         client.does(append('x', `${distance}`), get('x'));
+        stage.rejoin();
+      }
+      // A new client may begin at any server. The old one begins at the leader, whose turn comes first.
+      for (const server of stage.byRank()) {
+        stage.isolate(server);
+        stage.restart([server]);
+        stage.client().does(append('y', server));
+        client.does(get('y'));
         stage.rejoin();
       }
     },

@@ -73,6 +73,33 @@ export function leadsAgainDuringRead(
   stage.heal();
 }
 
+/** More rounds than the followers have begun as leaders earlier in the run. */
+const MANY_ROUNDS = 20;
+
+/**
+ * A leader has many rounds confirmed. The leader of the next term is replaced without knowing it, and then gets a read.
+ *
+ * @param successor - The server that leads the next term. Another one first has a round of its own confirmed.
+ */
+export function readAfterManyRounds(
+  stage: ServiceStage,
+  reader: Caller,
+  writer: Caller,
+  successor: 'another' | 'the same',
+): void {
+  for (let left = MANY_ROUNDS; left > 0; left--) reader.does(get('x'));
+  const [leader, follower] = take(2, stage.byRank());
+  const next = successor === 'another' ? follower : leader;
+  stage.elect(next);
+  writer.does(put('x', 'last'));
+  if (next !== leader) reader.does(get('x'));
+  stage.world.run(MOMENT_MS);
+  overwriteWithout(stage, writer, [next]);
+  reader.asks(next, get('x'));
+  reader.waits();
+  stage.heal();
+}
+
 /** Lets the packets of the other servers to this one wait. */
 function holdPacketsTo(world: ServiceWorld, to: ServerId): void {
   for (const from of world.servers) {

@@ -106,6 +106,7 @@ const replication: readonly Hint[] = [
     mistakes: [
       'After a timeout, the client asks the same server again.',
       'Hints lead the client in a circle between an old leader and its follower, so it never asks the others.',
+      'A server that knows no leader names itself or a guess, and the client follows that hint for ever.',
       '`apply` takes a no-op for a command, or does not count its index.',
       'Each call begins at the first server, instead of the one that answered last.',
     ],
@@ -167,6 +168,7 @@ const memory: readonly Hint[] = [
     mistakes: [
       'The snapshot has the store, but not the sessions with their outputs.',
       'The data is from before the entry, or the index is `commitIndex` instead of the applied one.',
+      'The data counts requests that still wait for their entry.',
       '`restore` merges the snapshot into the old store, or does not set `lastApplied`.',
       'A format of your own for snapshots fails with no keys, with many, or with unusual strings.',
     ],
@@ -229,6 +231,7 @@ const reads: readonly Hint[] = [
       'A leader that is elected again resumes an old read with the index that it noted then.',
       'A flag says that the timer is armed, but the timer has fired while the server did not lead.',
       'A follower ignores rounds below the last one that it has answered, even in a later term.',
+      'A confirmation counts for all rounds up to its number, and that number is from an earlier term.',
       'A server confirms although its Raft has a later term. Read `env.raft`: `statusChanged` may come late.',
     ],
   },

@@ -75,6 +75,24 @@ export const reported3A = mutantsOf('3A', {
       ),
     ],
   },
+  'spaces-split-the-operation': {
+    story: `A client joins the fields of an operation with spaces, and escapes nothing. The server splits the text again, so
+      a put of "a b" stores "a", and a key with a space names another key.`,
+    source: 'uwplse/verdi-raft#54',
+    edits: [
+      inService.client(
+        "return { type: 'write', client, number, sessionId, operation };",
+        `const fields = [operation.type, operation.key, operation.value, operation.expected];
+        const line = fields.filter((field) => typeof field === 'string').join(' ');
+        return { type: 'write', client, number, sessionId, operation: line };`,
+      ),
+      inService.sessions(
+        LINES.performs,
+        `const [type, key, value, expected = null] = operation.split(' ');
+        const { store, output } = perform(r.store, { type, key, value, expected });`,
+      ),
+    ],
+  },
 });
 
 export const reported3B = mutantsOf('3B', {
@@ -145,6 +163,30 @@ export const reported3B = mutantsOf('3B', {
       ),
       inService.server('{ ...s, ...noWork }', '{ ...s, ...noWork, parked: [] }'),
     ],
+  },
+  'each-server-names-the-client': {
+    story: `The server that gets a request gives the client its id, so a client has another session for each server. A retry
+      at the same leader is recognized, but one at the next leader is executed again.`,
+    source: 'uwplse/verdi-raft#67',
+    edits: [
+      inService.server(
+        'enqueue(s.nextBatch, request)',
+        "enqueue(s.nextBatch, { ...request, clientId: [env.id, request.client].join('/') })",
+      ),
+      inService.sessions(
+        '{ client, number, sessionId, operation }: Write',
+        '{ clientId: client, number, sessionId, operation }: Write',
+      ),
+    ],
+  },
+  'leaderless-server-names-itself': {
+    story: `A server that knows no leader redirects the client to itself. If it is cut off from the other servers, the client
+      follows that hint for ever, and never asks the majority.`,
+    source: 'etcd-io/etcd#628',
+    edits: inService.server(
+      'leaderId: env.raft.leaderId }',
+      'leaderId: env.raft.leaderId ?? env.id }',
+    ),
   },
 });
 
@@ -218,6 +260,20 @@ export const reported3C = mutantsOf('3C', {
       ),
     ],
   },
+  'snapshot-counts-waiting-registrations': {
+    story: `A leader's snapshot has a counter of session ids that includes the registrations that it has not applied yet. A
+      server that restores it gives the next client another id, and refuses writes that the others execute.`,
+    source: 'compare aeron-io/aeron#1739',
+    edits: [
+      serverImports,
+      inService.server(
+        'const snapshots = isDue ? [saveSnapshot(index, state.replicated)] : [];',
+        `const { sessions, clock } = state.replicated;
+        const opening = state.nextBatch.filter(({ type, client }) => type === 'register' && lookup(sessions, client) === undefined);
+        const snapshots = isDue ? [saveSnapshot(index, { ...state.replicated, clock: clock + opening.length })] : [];`,
+      ),
+    ],
+  },
 });
 
 export const reported3D = mutantsOf('3D', {
@@ -250,6 +306,34 @@ export const reported3D = mutantsOf('3D', {
         const state = { ...s, nextIndex, nextReads: enqueue(s.nextReads, read) };`,
       ),
       inService.reads('readIndex: env.raft.commitIndex,', 'readIndex: s.nextIndex,'),
+    ],
+  },
+  'confirms-the-highest-round-of-any-term': {
+    story: `A follower confirms the highest round that it has seen, even from an earlier leader, and a confirmation counts
+      for all rounds up to its number. The next leader's rounds are confirmed in advance, so it reads after it is replaced.`,
+    source: 'rabbitmq/ra#340; rabbitmq/ra#483',
+    edits: [
+      inService.server(
+        'const confirm = confirmation(body, env);\n    return { state: s,',
+        `const highestRound = Math.max(s.highestRound ?? 0, body.round);
+        const confirm = confirmation({ ...body, round: highestRound }, env);
+        return { state: confirm === null ? s : { ...s, highestRound },`,
+      ),
+      inService.reads(
+        'const { round } = s;\n  const isForRound = confirm.term === round?.term && confirm.round === round.number;',
+        `const known = s.confirmed?.[from];
+        const isNewer = !known || confirm.term > known.term || (confirm.term === known.term && confirm.round > known.round);
+        if (isNewer) s = { ...s, confirmed: { ...s.confirmed, [from]: confirm } };
+        const { round } = s;
+        const isForRound = confirm.term === round?.term && confirm.round >= round.number;`,
+      ),
+      inService.reads(
+        'confirmedBy: [env.id],',
+        `confirmedBy: env.servers.filter((id) => {
+          const known = s.confirmed?.[id];
+          return id === env.id || (known?.term === env.raft.currentTerm && known.round > s.rounds);
+        }),`,
+      ),
     ],
   },
 });
