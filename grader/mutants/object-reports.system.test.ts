@@ -75,3 +75,9 @@ it('follows a method that is called on a new object', async () => {
   ];
   expect(await reportIn('2A.19', edits)).toMatch(/\(quorum\)/);
 });
+
+it('takes the defaults of a constructor for loading, and not for a change', async () => {
+  const report = await reportIn('2A.16', ROLES_MISTAKES['2A']?.['denied-vote-counts'] ?? []);
+  expect(report).toContain('(voteReply)');
+  expect(report).not.toContain('(constructor)');
+});

@@ -50,6 +50,7 @@ export class StateConversion {
     const firstState = readings.find(({ value }) => isState(value))?.value;
     this.#oldState = firstState === this.#newState ? undefined : firstState;
     this.#findLoaders();
+    this.#findEmptyObjects();
     for (const [at, { site, value }] of readings.entries()) {
       const fields = stateFieldsIn(site.node);
       const isAssigned = site.use.kind === 'field' && site.use.owner === null;
@@ -93,6 +94,17 @@ export class StateConversion {
         ends.set(call, next ?? Infinity);
       }
       if (ends.has(call)) this.loaders.add(call);
+    }
+  }
+
+  /** A constructor that runs before the loading only sets defaults, as in `new Server(env).load(state)`. It loads too. */
+  #findEmptyObjects(): void {
+    const [first] = this.loaders;
+    if (first === undefined) return;
+    const hasEnded = ({ own }: FunctionCall): boolean => own.every((at) => at <= first.calledAt);
+    for (const call of this.#graph.tree.calls) {
+      const isHelper = call.caller !== null && this.loaders.has(call.caller);
+      if (hasEnded(call) && (isConstructor(call) || isHelper)) this.loaders.add(call);
     }
   }
 
