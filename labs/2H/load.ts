@@ -54,7 +54,7 @@ export const load = scenarios(defaults, {
       for (let n = 0; n < 10; n += 1) proposeOne();
       const proposal = accepts(world, leader, 'under load');
       const isApplied = (): boolean => world.state(leader).lastApplied >= proposal.index;
-      for (const until = world.now + DEADLINE; !isApplied() && world.now < until; ) proposeOne();
+      for (const until = world.now + DEADLINE; !isApplied() && world.now < until;) proposeOne();
       const what = `${leader} applies index ${proposal.index} within ${DEADLINE / 1_000} s, while commands keep arriving`;
       world.expect(what, isApplied, 0);
       expectApplied(world, leader, accepts(world, leader, 'at last'));
