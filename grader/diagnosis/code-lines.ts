@@ -18,7 +18,6 @@ import { handlerOf } from '../trace/handler.ts';
 import type { Recorded } from '../trace/lines.ts';
 import { changedFields } from './changed-fields.ts';
 import { goFindings, isGo } from './go/go-lines.ts';
-import type { StepPath } from './origin.ts';
 import { type HandlerEvent, isHandlerEvent, type RepeatableCall } from './repeat-step.ts';
 import { describeEffect } from './rule-parts.ts';
 import {
@@ -28,6 +27,7 @@ import {
   secondLines,
   sentencesAbout,
 } from './sentences.ts';
+import type { StepPath } from './step-code.ts';
 import { diagnoseTypeScript } from './step-lines.ts';
 import { isExplainable } from './suspect.ts';
 import type { StepToExplain, SuspectStep } from './suspect-step.ts';

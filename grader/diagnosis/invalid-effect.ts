@@ -7,8 +7,8 @@
 import type { AppendEntriesRequest, ServerState, Step } from '../../skeleton/contract/index.ts';
 import { lastIndex, snapshotIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
-import type { StepPath } from './origin.ts';
 import { describeEffect } from './rule-parts.ts';
+import type { StepPath } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 /** The fields of the step's description that change; none if no cause is known. */

@@ -20,10 +20,7 @@ import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains, lastNameIn } from './program.ts';
 import type { ProbedStep } from './repeat-step.ts';
-import type { EffectRole } from './step-code.ts';
-
-/** The keys that lead from a step to one of its parts, such as `effects`, `2`, `message`, `term`. */
-export type StepPath = readonly string[];
+import type { EffectRole, StepPath } from './step-code.ts';
 
 export interface ValueOrigin {
   /** The place that set the field of the state, or the first one that holds the effect. */

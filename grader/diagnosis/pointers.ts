@@ -12,9 +12,9 @@
  * labs 2F to 2H, students wrap their Raft in layers, which add features to it. A guard is a condition that let the step
  * go on.
  */
-import type { StepPath } from './origin.ts';
+
 import { CALLED, describeRole, LATE_PERSIST, RETURNED, type StepFindings } from './sentences.ts';
-import type { MakerLine, SourceLine, SourceLines, StepCode } from './step-code.ts';
+import type { MakerLine, SourceLine, SourceLines, StepCode, StepPath } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 /** A `CodePointer` whose places are still lines. */

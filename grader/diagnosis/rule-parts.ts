@@ -8,7 +8,7 @@
 import type { Effect } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
-import type { StepPath } from './origin.ts';
+import type { StepPath } from './step-code.ts';
 
 const VOTE = ['RequestVoteResponse.voteGranted', 'state.votedFor'];
 const ACK = ['AppendEntriesResponse.matchIndex', 'InstallSnapshotResponse.matchIndex'];

@@ -4,7 +4,6 @@
  *
  * A part is a piece of the step's result, and a `path` leads to it, such as `['state', 'log']` or `['effects', '0']`.
  */
-import type { StepPath } from './origin.ts';
 import type { FileLine } from './program.ts';
 
 export interface SourceLine {
@@ -15,6 +14,9 @@ export interface SourceLine {
 }
 
 export type SourceLines = readonly SourceLine[];
+
+/** The keys that lead from a step to one of its parts, such as `effects`, `2`, `message`, `term`. */
+export type StepPath = readonly string[];
 
 /**
  * The part that a line has in an effect:

@@ -3,8 +3,8 @@
  * trace, and `pointers.ts` uses it to choose the student's lines.
  */
 import type { StepEvent } from '../trace/event.ts';
-import type { StepPath } from './origin.ts';
 import type { HandlerEvent } from './repeat-step.ts';
+import type { StepPath } from './step-code.ts';
 
 /** A faulty step, without its event. The Raft labs and lab 3 both use this form. */
 export interface StepToExplain {

@@ -13,8 +13,8 @@ import type { RunEnding, TraceEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { earlyElectionIn, lateHeartbeatIn } from './early-election.ts';
 import { floodIn, heldRequestIn, judgedIn, mayBeAccused } from './judged-step.ts';
-import type { StepPath } from './origin.ts';
 import { BESIDE } from './rule-parts.ts';
+import type { StepPath } from './step-code.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { violationIn } from './violation.ts';
 

@@ -8,10 +8,10 @@
  */
 import type { AnyNode } from 'acorn';
 import type { LineTest } from '../every-event.ts';
-import { fieldOf, isOwn, resultOf, type StepPath } from '../origin.ts';
+import { fieldOf, isOwn, resultOf } from '../origin.ts';
 import type { LinePointer } from '../pointers.ts';
 import type { ProbedCode, ProbeHit } from '../probed-code.ts';
-import type { SourceLine } from '../step-code.ts';
+import type { SourceLine, StepPath } from '../step-code.ts';
 import type { StepToExplain } from '../suspect-step.ts';
 import { lineOf } from '../typescript-step-code.ts';
 import { CallTree } from './call-tree.ts';

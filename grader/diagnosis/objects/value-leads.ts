@@ -8,10 +8,10 @@ import {
   resultOf,
   roleOf,
   roleOfCaller,
-  type StepPath,
 } from '../origin.ts';
 import { describeAssignment } from '../pointers.ts';
 import { describeRole, LATE_PERSIST } from '../sentences.ts';
+import type { StepPath } from '../step-code.ts';
 import type { ObjectStep } from './object-step.ts';
 import type { BlameLead } from './slice.ts';
 

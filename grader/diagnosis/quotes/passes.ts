@@ -2,8 +2,10 @@
  * Splits what a line did in one call of a handler into passes. A pass is one execution of the line, so a line in a loop
  * has several. A quote shows the readings of one pass: the values that the line's probes have recorded.
  */
-import { fieldOf, resultOf, type StepPath } from '../origin.ts';
+
+import { fieldOf, resultOf } from '../origin.ts';
 import type { ProbeReading } from '../probed-code.ts';
+import type { StepPath } from '../step-code.ts';
 
 /**
  * A line with more passes is shown without values. It may be in an endless recursion, and the stack overflows at

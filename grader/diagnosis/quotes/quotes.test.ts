@@ -3,8 +3,8 @@ import { quotedRows } from '../../run/report/quoted-lines.ts';
 import { bundle } from '../../sandbox/compile/bundle.ts';
 import { loadWith } from '../../sandbox/load/load.ts';
 import { writeSubmission } from '../../sandbox/submissions.test-helper.ts';
-import type { StepPath } from '../origin.ts';
 import { ProbedCode } from '../probed-code.ts';
+import type { StepPath } from '../step-code.ts';
 import { StepQuotes } from './quotes.ts';
 
 interface OneHandler {

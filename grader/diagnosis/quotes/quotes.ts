@@ -16,9 +16,10 @@ import {
   quotedLine,
 } from '../../run/report/quoted-lines.ts';
 import { mentions } from '../decision.ts';
-import { binds, fieldOf, lastBefore, resultOf, type StepPath } from '../origin.ts';
+import { binds, fieldOf, lastBefore, resultOf } from '../origin.ts';
 import type { ProbedCode, ProbeReading } from '../probed-code.ts';
 import { type CodePlace, contains, type FileLine, lastNameIn, placeText } from '../program.ts';
+import type { StepPath } from '../step-code.ts';
 import type { StepToExplain } from '../suspect-step.ts';
 import { describeValues, isInside } from './line-values.ts';
 import { madeAt, passesIn, passNote } from './passes.ts';

@@ -19,7 +19,8 @@ import { dataText, stateChanges } from '../../service/report/json-words.ts';
 import { packetOf, type ServiceMoment } from '../../service/report/moments.ts';
 import { sameJson } from '../../trace/json.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { fieldOf, type StepPath } from '../origin.ts';
+import { fieldOf } from '../origin.ts';
+import type { StepPath } from '../step-code.ts';
 import type { StepToExplain } from '../suspect-step.ts';
 import { type FollowedValue, setting } from './service-values.ts';
 
