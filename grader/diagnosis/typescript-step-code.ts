@@ -20,12 +20,19 @@ import {
 import { type CoveredCall, runsInEvery } from './every-event.ts';
 import { changesInPlace, fieldsReadBy } from './field-uses.ts';
 import { guardsOf } from './guards.ts';
-import { fieldOf, isOwn, originOf, roleOf, roleOfCaller, type StepPath, sets } from './origin.ts';
+import { fieldOf, isOwn, originOf, roleOf, roleOfCaller, sets } from './origin.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains } from './program.ts';
 import type { ProbedStep, RepeatedStep } from './repeat-step.ts';
-import type { EffectRole, MakerLine, SourceLine, SourceLines, StepCode } from './step-code.ts';
+import type {
+  EffectRole,
+  MakerLine,
+  SourceLine,
+  SourceLines,
+  StepCode,
+  StepPath,
+} from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 type SomeSites = readonly (ProbeSite | undefined)[];

@@ -10,7 +10,6 @@ import { goName } from '../../run/in-language.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
 import { runsInEvery } from '../every-event.ts';
-import type { StepPath } from '../origin.ts';
 import { kindOfEffect } from '../rule-parts.ts';
 import type {
   EffectRole,
@@ -19,6 +18,7 @@ import type {
   SourceLine,
   SourceLines,
   StepCode,
+  StepPath,
 } from '../step-code.ts';
 import type { StepToExplain, SuspectStep } from '../suspect-step.ts';
 import { assignedIn, functionOf, type GoCode, type GoLine } from './go-code.ts';
