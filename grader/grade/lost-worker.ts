@@ -9,7 +9,7 @@ import { judgeSpentTime, type LostJob, type ProcessorTime } from './process/limi
 import { cannotStart } from './process/startup.ts';
 import { ABORTED, type ProcessEnd, signalOf } from './process/watched-process.ts';
 
-/** How a worker ended, and what it was doing. */
+/** The end of a worker, and its work at that moment. */
 export interface LostWorker extends ProcessEnd, Omit<WorkerFault, 'kind'> {
   /** True if the worker had to announce each handler before calling it. */
   readonly wasAnnouncing: boolean;
