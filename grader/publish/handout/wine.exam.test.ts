@@ -88,8 +88,8 @@ async function runQuickTests(): Promise<void> {
   await must(clone, ['npm', 'ci', '--ignore-scripts', '--os=win32', '--cpu=x64']);
   const vitest = ['bash', WINE, 'node', 'node_modules/vitest/vitest.mjs', 'run'];
   const printed = await must(clone, vitest, { WINEPREFIX: join(top, 'windows') });
-  // Any skipped test would appear on this line.
-  expect(printed).toMatch(/Tests +(\d+) passed \(\1\)/);
+  // Any skipped test would appear on this line. `awaited.test.ts` has the test that must fail.
+  expect(printed).toMatch(/Tests +\d+ passed \| 1 expected fail \(\d+\)/);
 }
 
 it('warns with the reason if Wine cannot be installed', async () => {
