@@ -4,6 +4,7 @@
  */
 import type { Effect, SetTimer } from '../../skeleton/contract/index.ts';
 import { sentIn } from '../run/report/stall/duty.ts';
+import { writeAfter } from '../run/report/writes.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import type { SuspectStep } from './suspect-step.ts';
@@ -17,6 +18,8 @@ interface TimerHistory {
   armed?: StepEvent;
   /** The last step with a {@link reasonToWait}. */
   mustWait?: StepEvent;
+  /** The write in flight, if the disk is slow. */
+  write: number | null;
 }
 
 /** Returns the cause of the last early election; `null` if all came in time. */
@@ -24,11 +27,15 @@ export function earlyElectionIn(steps: readonly StepEvent[]): SuspectStep | null
   const servers = new Map<string, TimerHistory>();
   let cause: SuspectStep | null = null;
   for (const step of steps) {
-    const history = servers.get(step.server) ?? {};
+    const history = servers.get(step.server) ?? { write: null };
     servers.set(step.server, history);
     if (beginsElection(step)) cause = causeOf(step, history) ?? cause;
     if (step.effects.some(setsElectionTimer)) history.armed = step;
-    if (reasonToWait(step) !== null) history.mustWait = step;
+    history.write = writeAfter(step, history.write);
+    // While a write is in flight, a server that does not lead may put off a message, and with it the restart of its timer.
+    const mayPutOff =
+      history.write !== null && step.state.role !== 'leader' && history.armed !== step;
+    if (reasonToWait(step) !== null && !mayPutOff) history.mustWait = step;
   }
   return cause;
 }
