@@ -42,7 +42,8 @@ export const goServices: Readonly<Record<string, readonly Edit[]>> = {
   'snapshot-without-sessions': [
     server(
       '(index, s.Replicated)',
-      '(index, Replicated{store: s.Replicated.store, clock: s.Replicated.clock})',
+      // A nil map would be a second bug: the next registration panics.
+      '(index, Replicated{s.Replicated.store, map[contract.ServerID]Session{}, s.Replicated.clock})',
     ),
   ],
   'session-is-known-by-its-client': [sessions('session.id != request.sessionID', '!exists')],
