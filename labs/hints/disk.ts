@@ -44,6 +44,7 @@ export const diskHints: readonly Hint[] = [
       'The leader counts itself with the log in its memory.',
       'The leader counts only when a response arrives, and not when its own write is done.',
       'A notice counts for the whole log, including the entries that came after its write began.',
+      'The leader waits for the write of a command, but counts its no-op at once.',
     ],
   },
   {
