@@ -38,3 +38,18 @@ it('the named steps are chosen first, then the relevant ones, and then the lates
   const lines = plainText(keyStepBlocks(stepsOf('abcdefghij', [3]), { faulty: 1, named: [0] }));
   expect(lines.join().match(/#\d/g)).toEqual(['#0', '#1', '#3', '#7', '#8', '#9']);
 });
+
+it.each([
+  [11, 0, 6],
+  [13, 0, 4],
+  [40, 0, 3],
+  [11, 40, 6],
+])('a faulty step with %i details and %i remarks leaves %i steps', (details, remarks, shown) => {
+  const long = { details: Array(details).fill('a detail'), remarks: Array(remarks).fill('hello') };
+  const steps = stepsOf('abcdefghij').map((step) => ({
+    ...step,
+    inDetail: () => ({ ...step.inDetail(), ...long }),
+  }));
+  const blocks = keyStepBlocks(steps, { faulty: 9, named: [] });
+  expect(blocks.filter(({ kind }) => kind === 'step')).toHaveLength(shown);
+});

@@ -5,9 +5,13 @@
  * sentence.
  */
 import { isFaultyStep, type RunBlock, type StepBlock, sentence } from './blocks.ts';
+import { plainLines } from './plain-text.ts';
 
 /** The number of steps that are shown, unless the report names more. */
 const STEPS_SHOWN = 6;
+/** Each further line of the faulty step takes the place of another step, so that the report still fits on a screen. */
+const FAULTY_LINES = 12;
+const STEPS_SHOWN_MIN = 3;
 /** Fewer equal steps are shown one by one. */
 const REPETITIONS_MIN = 3;
 
@@ -48,17 +52,24 @@ export function keyStepBlocks(
   const isNamed = ({ n }: ReportedStep): boolean => n === faulty || named.includes(n);
   const groups = groupRepetitions(steps, isNamed);
   const required = groups.filter(([first]) => isNamed(first));
+  const inDetail = steps.find(({ n }) => n === faulty)?.inDetail();
   const optional = groups
     .filter(([first]) => !isNamed(first))
     .sort(([one], [other]) => other.relevance - one.relevance || other.n - one.n)
-    .slice(0, Math.max(0, STEPS_SHOWN - required.length));
+    .slice(0, Math.max(0, stepsShownWith(inDetail) - required.length));
   const blocks = groups
     .filter((group) => required.includes(group) || optional.includes(group))
     .map(
       (group): StepBlock =>
-        group[0].n === faulty ? { ...group[0].inDetail(), isFaulty: true } : briefStep(group),
+        inDetail && group[0].n === faulty ? { ...inDetail, isFaulty: true } : briefStep(group),
     );
   return blocks.length === 0 ? [] : [sentence('The events that matter:'), ...blocks];
+}
+
+function stepsShownWith(faulty: StepBlock | undefined): number {
+  // Remarks do not count, or a student who prints more would see fewer steps.
+  const lines = faulty ? plainLines({ ...faulty, remarks: [] }).length : 0;
+  return Math.max(STEPS_SHOWN - Math.max(lines - FAULTY_LINES, 0), STEPS_SHOWN_MIN);
 }
 
 /** Marks the faulty step among the steps of a full report. If they lack it, it comes first. */
