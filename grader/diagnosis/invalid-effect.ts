@@ -48,7 +48,7 @@ function explainPrevLog(
 ): EffectCause {
   const [from, to, next] = [nameOf(sent.from), nameOf(sent.to), state.nextIndex[sent.to]];
   if (state.role !== 'leader')
-    return { path, remark: `${from} sent that request as a ${state.role}` };
+    return { path, remark: `${from} tried to send that request as a ${state.role}` };
   if (next === undefined) {
     if (sent.prevLogIndex >= 0) return {};
     const remark = `${from} was leader, but had no nextIndex[${to}]`;

@@ -16,7 +16,7 @@ describeSlow('the census of omissions', () => {
       const row = await censusRowOf(versions);
       if (row !== null) reports.push(row);
     }
-    checkCensus('Omissions', reports, [141, 149]);
+    checkCensus('Omissions', reports, [142, 149]);
     await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-omissions.txt');
     expect(medianRows(reports)).toBeLessThanOrEqual(29);
   });
