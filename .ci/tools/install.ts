@@ -3,16 +3,10 @@
  *
  * Each command that needs them runs this file first, and vitest has it as a global setup.
  */
-import {
-  cpSync,
-  existsSync,
-  mkdtempDisposableSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-} from 'node:fs';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
+import { draftFolderIn } from '../../grader/output/draft.ts';
 
 const FOLDER = import.meta.dirname;
 const LOCK = 'package-lock.json';
@@ -24,12 +18,13 @@ function isInstalled(): boolean {
 }
 
 /**
- * Works in a draft, so that a command that is stopped, or that runs beside another, never leaves half the packages.
+ * Works in a draft, so that a command that is stopped, or that runs beside another, never leaves half the packages. The
+ * next draft removes that of a stopped command.
  *
  * @returns npm's output if it has failed, or `null`.
  */
 function install(): string | null {
-  using draft = mkdtempDisposableSync(join(FOLDER, '.draft-'));
+  using draft = draftFolderIn(FOLDER);
   for (const name of ['package.json', LOCK]) cpSync(join(FOLDER, name), join(draft.path, name));
   const options = ['--prefix', draft.path, '--include=dev', '--ignore-scripts', '--loglevel=error'];
   const npm = execaSync('npm', ['ci', ...options], { reject: false });

@@ -87,7 +87,13 @@ function claimAt(file: string): { confirm(): void; withdraw(): void } {
   // The counter makes each text differ from the last, so that other commands see the heartbeat.
   let renewals = 0;
   const text = (): string => JSON.stringify({ ...claim, renewals: renewals++ });
-  writeFileSync(file, text());
+  try {
+    writeFileSync(file, text());
+  } catch (error) {
+    // On a full disk, the file exists and is empty. The next command would wait for it.
+    rmSync(file, { force: true });
+    throw error;
+  }
   // The flag `r+` never creates the file, so a claim stays gone if another command has removed it. It does not truncate
   // the file either, which is safe because the text never gets shorter.
   const renew = (): void => void orNull(() => writeFileSync(file, text(), { flag: 'r+' }));

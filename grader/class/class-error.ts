@@ -5,9 +5,16 @@ export class ClassError extends Error {
 
 /** Returns a handler for an error of the file system, which refuses a folder for results. */
 export function refuseFolder(path: string): (error: NodeJS.ErrnoException) => never {
-  return ({ code }) => {
-    throw new ClassError(`cannot write results to ${path} (${code}); name another folder`);
+  return (error) => {
+    throwIfDiskIsFull(error);
+    throw new ClassError(`cannot write results to ${path} (${error.code}); name another folder`);
   };
+}
+
+/** A full disk is no mistake in the command. Every command reports it in the same way, with exit code 1. */
+export function throwIfDiskIsFull(error: unknown): void {
+  const { code }: Partial<NodeJS.ErrnoException> = error instanceof Error ? error : {};
+  if (code === 'ENOSPC' || code === 'EDQUOT') throw error;
 }
 
 /** Windows neither changes nor replaces a file that a spreadsheet has open. Other errors pass through. */

@@ -49,6 +49,8 @@ export interface ClassGrading extends GradingSettings, CohortSettings {
   readonly kit: Kit;
   /** The path of the course file. */
   readonly course?: string | undefined;
+  /** The folder that gets the facts of the grading. */
+  readonly termFolder?: string | undefined;
   /** The folder of the skeleton. */
   readonly skeleton: string;
   /**
@@ -161,7 +163,11 @@ async function gradeCohort(
   const submissions = shard === null ? found.submissions : shardOf(found.submissions, shard);
   const manifest = manifestOf({
     ...grading,
-    ...(await linksOf(out, { course: grading.course, from: earlier?.from })),
+    ...(await linksOf(out, {
+      course: grading.course,
+      term: grading.termFolder,
+      from: earlier?.from,
+    })),
     shard:
       shard === null ? null : { ...shard, class: classHash(found.submissions.map(({ id }) => id)) },
     regrade:

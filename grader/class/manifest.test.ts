@@ -24,8 +24,19 @@ it('opens what it has written', () => {
 });
 
 it.each([1, 2])('opens version %i, which has no links', (version) => {
-  const { courseFile: _, replaces: __, ...old } = plain;
-  expect(readManifest(JSON.stringify({ ...old, version }), 'manifest.json')).toEqual(plain);
+  const { courseFile: _, replaces: __, term: ___, ...old } = plain;
+  const read = readManifest(JSON.stringify({ ...old, version }), 'manifest.json');
+  expect(read).toEqual({ ...plain, isFinal: true });
+});
+
+it.each([
+  ['0.17.0', '../course.yaml', { term: '..' }],
+  ['0.17.0', null, { term: null, isFinal: true }],
+  ['0.16.0', '../course.yaml', { term: null, isFinal: true }],
+])('finds the facts of version 3 from release %s with the course %s', (kit, courseFile, added) => {
+  const { term: _, ...old } = { ...plain, kit, courseFile };
+  const read = readManifest(JSON.stringify({ ...old, version: 3 }), 'manifest.json');
+  expect(read).toEqual({ ...old, ...added });
 });
 
 it('leaves out a dropped scenario that is still run, as the results do', () => {
@@ -37,7 +48,7 @@ it('leaves out a dropped scenario that is still run, as the results do', () => {
 });
 
 it('refuses an unknown version', () => {
-  const text = manifestText({ ...plain, version: 4 });
+  const text = manifestText({ ...plain, version: 5 });
   expect(() => readManifest(text, 'manifest.json')).toThrow('is not the manifest');
 });
 

@@ -47,7 +47,11 @@ export const MANIFEST_SHAPE = v.strictObject({
   regrade: v.nullable(v.strictObject({ only: v.picklist(ONLY), kitHash: text })),
   /** The links to the rest of the term, see term.ts. */
   courseFile: v.nullable(text),
+  /** The folder of the `term.json` with the facts of the grading; `null` if it has stored none. */
+  term: v.nullable(text),
   replaces: v.array(v.strictObject({ path: text, hash: text })),
+  /** Set if the grading's release took its download for the last one. Its missing students need no proof for their 0. */
+  isFinal: v.exactOptional(v.literal(true)),
   /** Absent if the last attempt counts. */
   attempt: v.exactOptional(v.literal('best')),
   /** Absent without a class list. */
@@ -61,7 +65,7 @@ export const MANIFEST_SHAPE = v.strictObject({
 export type Manifest = Readonly<v.InferOutput<typeof MANIFEST_SHAPE>>;
 
 /** The version that the kit writes. `upgrade/manifest.ts` reads all versions. */
-export const MANIFEST_VERSION = 3;
+export const MANIFEST_VERSION = 4;
 
 export function manifestOf(
   grading: {
@@ -71,12 +75,14 @@ export function manifestOf(
     readonly sandbox: SandboxLevel;
     readonly shard: Manifest['shard'];
     readonly regrade: Manifest['regrade'];
-  } & Partial<Pick<ClassSource, 'attempt' | 'list'> & Pick<Manifest, 'courseFile' | 'replaces'>>,
+  } & Partial<
+    Pick<ClassSource, 'attempt' | 'list'> & Pick<Manifest, 'courseFile' | 'term' | 'replaces'>
+  >,
 ): Manifest {
   const { kit, labs, sandbox, shard, regrade, attempt, list = null } = grading;
   const { firstSeed, seeds = null, salt } = grading.seedChoice;
   const hash = privateHash(labs);
-  const { courseFile = null, replaces = [] } = grading;
+  const { courseFile = null, term = null, replaces = [] } = grading;
   return {
     version: MANIFEST_VERSION,
     kit: kit.version,
@@ -90,6 +96,7 @@ export function manifestOf(
     shard,
     regrade,
     courseFile,
+    term,
     replaces,
     ...(attempt === 'best' ? { attempt } : {}),
     ...(list === null ? {} : { hasClassList: true }),

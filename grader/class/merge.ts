@@ -14,7 +14,10 @@ import { differences, type Manifest } from './manifest.ts';
 import { BASE_FILE, rememberedFolders, rememberFolders } from './remembered-folders.ts';
 import { asScoredBy } from './rescored.ts';
 import { type OtherGradings, writeSummaries } from './summaries.ts';
-import { linksOf } from './term.ts';
+import { linksOf, termHashesOf } from './term.ts';
+import { termFor, termOfResults } from './term-file/place.ts';
+import { recordGrading, statedTime } from './term-file/record-grading.ts';
+import { readTermFacts } from './term-file/store.ts';
 import { readUngraded, writeUngraded } from './ungraded.ts';
 
 type MergeOptions = OtherGradings & { readonly course?: AppliedCourse | null };
@@ -37,11 +40,32 @@ export async function merge(
   const [first] = scored;
   if (first === undefined) throw new ClassError('name the folders of all shards');
   const sandbox = weakest(shards.map(({ manifest }) => manifest.sandbox));
-  const links = await linksOf(out, { course: course?.course.file });
-  return writeAll(scored, out, {
+  const courseFile = course?.course.file;
+  const term = first.manifest.isFinal ? undefined : termFor(out, courseFile);
+  const links = await linksOf(out, { course: courseFile, term });
+  const time = await timeOfShards(shards, courseFile);
+  const count = await writeAll(scored, out, {
     ...options,
     manifest: { ...first.manifest, ...links, sandbox, shard: null },
   });
+  if (term !== undefined)
+    await recordGrading(term, { results: out, download: out, time }, course?.course);
+  return count;
+}
+
+/** Returns the time of the download, if the instructor has stated one for each shard, and this machine has their facts. */
+async function timeOfShards(
+  shards: readonly ResultsDirectory[],
+  courseFile: string | undefined,
+): Promise<number | undefined> {
+  let earliest = Infinity;
+  for (const shard of shards) {
+    const term = termOfResults(shard, courseFile);
+    const time = term && statedTime(await readTermFacts(term), await termHashesOf(shard));
+    if (!time) return undefined;
+    earliest = Math.min(earliest, time);
+  }
+  return earliest;
 }
 
 /** Writes a copy of a results folder, as `asScoredBy` shows it. Returns the number of submissions. */
@@ -51,7 +75,10 @@ export async function rescore(
   options: MergeOptions,
 ): Promise<number> {
   refuseShard(from);
-  const links = await linksOf(out, { course: options.course?.course.file, from });
+  const course = options.course?.course.file;
+  const recorded = from.manifest.term === null ? undefined : join(from.path, from.manifest.term);
+  const term = recorded && (termOfResults(from, course) ?? recorded);
+  const links = await linksOf(out, { course, term, from });
   return writeAll([from], out, { ...options, manifest: { ...from.manifest, ...links } });
 }
 

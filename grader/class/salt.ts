@@ -18,7 +18,7 @@ import {
 import { dirname, join } from 'node:path';
 import { isSamePlace } from '../output/places.ts';
 import type { SeedChoice } from '../run/seeds.ts';
-import { ClassError } from './class-error.ts';
+import { ClassError, throwIfDiskIsFull } from './class-error.ts';
 import type { ResultsDirectory } from './directory.ts';
 import { saltHash } from './manifest.ts';
 import { courseFileOf, openOrNull, placesIn } from './term.ts';
@@ -65,6 +65,7 @@ export function saltOfTerm(term: string): string {
     writeFileSync(draft, `${salt}\n`, { mode: 0o600, flush: true });
     publish(draft, file);
   } catch (error) {
+    throwIfDiskIsFull(error);
     const { code } = error as NodeJS.ErrnoException;
     if (code !== 'EEXIST')
       throw new ClassError(`cannot create the salt ${file} (${code}); add --salt <word>`);

@@ -1,6 +1,6 @@
 /**
- * The links between the folders of a term. A results folder records its course file, and the results that it replaces.
- * The paths are relative to that folder, so the term can be moved as a whole.
+ * The links between the folders of a term. A results folder records its course file, the folder of its `term.json`, and the
+ * results that it replaces. The paths are relative to that folder, so the term can be moved as a whole.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { ClassError } from './class-error.ts';
 import { ResultsDirectory } from './directory.ts';
 import type { Manifest } from './manifest.ts';
 
-type LinkedResults = Pick<ResultsDirectory, 'path' | 'manifest'>;
+export type LinkedResults = Pick<ResultsDirectory, 'path' | 'manifest'>;
 
 /** Returns the recorded course file, as a path from the working folder. The file may be gone. */
 export function courseFileOf({ path, manifest }: LinkedResults): string | undefined {
@@ -75,18 +75,24 @@ export function openOrNull(path: string): Promise<ResultsDirectory | null> {
   });
 }
 
+/** The files and folders that new results belong to. */
+export interface TermLinks {
+  readonly course: string | undefined;
+  /** The folder that gets the facts of their grading. */
+  readonly term?: string | undefined;
+  readonly from?: ResultsDirectory | undefined;
+}
+
 /** Returns the links of a new results folder. It also replaces everything that `from` has replaced. */
 export async function linksOf(
   out: string,
-  {
-    course,
-    from,
-  }: { readonly course: string | undefined; readonly from?: ResultsDirectory | undefined },
-): Promise<Pick<Manifest, 'courseFile' | 'replaces'>> {
+  { course, term, from }: TermLinks,
+): Promise<Pick<Manifest, 'courseFile' | 'term' | 'replaces'>> {
   const replaced =
     from === undefined ? [] : [...from.manifest.replaces, { path: '.', hash: await hashOf(from) }];
   return {
     courseFile: course === undefined ? null : pathFrom(out, course),
+    term: term === undefined ? null : pathFrom(out, term),
     replaces: replaced.flatMap(({ path, hash }) => {
       const link = pathFrom(out, resolve(from?.path ?? '', path));
       // The new folder can have the name of one that was deleted.
@@ -102,8 +108,22 @@ function pathFrom(folder: string, target: string): string | null {
 }
 
 /** A hash of the settings and the records of a grading, which tells it from another one in the same place. */
-export async function hashOf(directory: ResultsDirectory): Promise<string> {
+async function hashOf(directory: ResultsDirectory): Promise<string> {
   const hash = createHash('sha256');
   for (const content of await directory.storedRecords()) hash.update(content);
   return hash.digest('hex');
+}
+
+/** The first digits of a hash tell apart the results of one term. */
+const HASH_LENGTH = 12;
+
+/** Returns the hash by which `term.json` names some results. */
+export async function termHashOf(directory: ResultsDirectory): Promise<string> {
+  return (await hashOf(directory)).slice(0, HASH_LENGTH);
+}
+
+/** Returns that hash, and then those of the results that these replace, the newest first. */
+export async function termHashesOf(directory: ResultsDirectory): Promise<readonly string[]> {
+  const replaced = directory.manifest.replaces.map(({ hash }) => hash.slice(0, HASH_LENGTH));
+  return [await termHashOf(directory), ...replaced.reverse()];
 }

@@ -288,7 +288,7 @@ function dayOf(written: number, month: number, day: number): string {
     : '';
 }
 
-const LOCALES =
+export const LOCALES: readonly string[] =
   'en en-GB ca cs da de el es fi fr hr hu id it ja ko nb nl pl pt ro ru sv tr uk zh'.split(' ');
 
 /** The words of dates in one language: the number of each month, from 1, and `null` for weekdays and other words. */

@@ -43,12 +43,16 @@ const FOR_RESULTS = [
     '--repaired',
     '--reverted',
     '--whole-class',
+    '--downloaded',
   ],
 ];
 
 const FOR_THE_LIST = { '--columns': ['--roster'], '--encoding': ['--roster'] };
 
 const resumeOption = () => new Option('--resume', 'also continue a grading that has ended');
+
+const downloadedOption = () =>
+  new Option('--downloaded <time>', 'time of this download, or "now"; a 0 for no upload needs it');
 
 const repairedOption = () =>
   new Option('--repaired <students...>', 'you have changed their code; it keeps its time');
@@ -73,6 +77,7 @@ function addGrade(group: CommandUnknownOpts): void {
     .option('--out <folder>', 'new folder for the results (default: see below)')
     .option('--check', 'only find, build and load the code of each submission')
     .addOption(listOption())
+    .addOption(downloadedOption())
     .addOption(columnsOption())
     .addOption(encodingOption())
     .addOption(attemptOption())
@@ -138,6 +143,7 @@ function addRegrade(group: CommandUnknownOpts): void {
     .addOption(classSandboxOption('that of the earlier grading'))
     .addOption(courseOption())
     .addOption(listOption())
+    .addOption(downloadedOption())
     .addOption(columnsOption())
     .addOption(encodingOption())
     .addOption(attemptOption())

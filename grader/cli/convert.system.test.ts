@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { formatsOfOne } from '../class/formats/index.ts';
 import { context, sample, unloaded } from '../class/formats/samples.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
@@ -55,14 +55,62 @@ describe('convert', () => {
     expect((await raftLab(...args, '--folder', 'src')).text).toContain('"src/raft.ts"');
   });
 
-  const other = fileOf('other.json', '{"version": 9}');
+  it('takes points only from a course file that an option names', async () => {
+    const home = process.cwd();
+    onTestFinished(() => process.chdir(home));
+    const upload = join(folder, 'upload');
+    cpSync('reference', join(upload, 'skeleton'), { recursive: true });
+    cpSync('skeleton/contract', join(upload, 'skeleton/contract'), { recursive: true });
+    fileOf('upload/course.yaml', 'version: 4\nlabs: { 2A: { weight: 5 } }');
+    const own = fileOf('own.yaml', 'version: 4\nlabs: [2A]');
+    const grade = join(folder, 'grade.json');
+    process.chdir(upload);
+    await raftLab('grade', 'skeleton', '--scenario', '2A.1', '--seeds', '1', '--json', grade);
+    const { points } = JSON.parse(readFileSync(grade, 'utf8'));
+    const scoreOf = async (file: string, ...more: string[]) => {
+      const out = join(folder, 'score.json');
+      const { code, text } = await raftLab(
+        'convert',
+        file,
+        '--to',
+        'gradescope',
+        '--out',
+        out,
+        ...more,
+      );
+      return code === 0 ? JSON.parse(readFileSync(out, 'utf8')).score : text;
+    };
+    expect(await scoreOf(grade)).toContain('a course file that no option named');
+    expect(await scoreOf(grade, '--course', own)).toBe(points / 5);
+    expect(await scoreOf(ada)).toBe(sample().earned);
+  });
+
+  it('gives a platform no points for a module without its source', async () => {
+    const grade = join(folder, 'module.json');
+    mkdirSync(join(folder, 'module'));
+    fileOf('module/raft.wasm', '');
+    await raftLab(
+      'grade',
+      join(folder, 'module'),
+      '--scenario',
+      '2A.1',
+      '--seeds',
+      '1',
+      '--json',
+      grade,
+    );
+    const { code, text } = await raftLab('convert', grade, '--to', 'gradescope');
+    expect([code, text]).toEqual([2, expect.stringContaining('module without its source')]);
+  });
+
+  const other = fileOf('other.json', '{"version": 10}');
 
   it.each([
     [['--to', 'word', ada], /'word' is invalid\. Allowed choices are gradescope, .*, step-summary/],
     [['--to', 'tap', ada, bob], /takes the results of one submission.* class gradebook/],
     [['--to', 'tap', ada, '--out', ada], 'this command uses that file'],
     [['--to', 'tap', 'no/such.json'], 'Cannot read no/such.json (ENOENT). To write results: npx'],
-    [['--to', 'tap', other], `${other}: its version is 9; this kit reads versions 1 to 8`],
+    [['--to', 'tap', other], `${other}: its version is 10; this kit reads versions 1 to 9`],
     [['--to', 'tap', ada, '--out', 'no/x'], 'Cannot write no/x: there is no folder no. Create it'],
     [['--to', 'classroom50', ada], /classroom50: .* are missing: CLASSROOM, /],
   ])('refuses %s', async (args, message) => {

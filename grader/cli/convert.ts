@@ -6,13 +6,8 @@ import { audienceOption, courseOption, formatOption, safetyCapOption } from './c
 const FOR_GRADEBOOKS =
   'For a gradebook, with late days and corrections: npx raft-lab class gradebook';
 
-/**
- * Adds the command `convert`, which rewrites stored results in the format of a course platform.
- *
- * @param findsCourse - Whether to look for a course file if `--course` names none. An autograder must not, because its
- *   current folder belongs to the student.
- */
-export function addConvert(program: CommandUnknownOpts, { findsCourse = true } = {}): void {
+/** Adds the command `convert`, which rewrites stored results in the format of a course platform. */
+export function addConvert(program: CommandUnknownOpts): void {
   program
     .command('convert')
     .description("Convert one submission's results for a platform.")
@@ -30,6 +25,7 @@ export function addConvert(program: CommandUnknownOpts, { findsCourse = true } =
 Example:
   npx raft-lab convert grade.json --to gradescope --out results.json
 
+Only a course file that --course names counts, or that of a class's results.
 docs/look-up/grading-formats.md describes the formats.
 ${FOR_GRADEBOOKS}`,
     )
@@ -42,15 +38,20 @@ ${FOR_GRADEBOOKS}`,
         const { cappedAt } = await import('../run/points.ts');
         const { redactFor } = await import('../class/formats/redact.ts');
         const { optionalOutput } = await import('../output/file.ts');
-        const { openCourse, refuseCourseBesideWork } = await import('./common/course.ts');
+        const { noteIgnoredCourse, openCourse } = await import('./common/course.ts');
         const { weighLabs } = await import('../grade/course/apply.ts');
         const { readReports, reportsFileOf } = await import('./common/reports-file.ts');
-        if (findsCourse && courseFlag === undefined) refuseCourseBesideWork();
-        const usesCourse = findsCourse || courseFlag !== undefined;
-        const course = usesCourse ? await openCourse(courseFlag, weighLabs) : null;
+        const { recordedCourseFile, refuseTrusted } = await import(
+          './submission/course-of-results.ts'
+        );
+        const { ignoreInTerm } = await import('../output/term-files.ts');
+        const courseFile = courseFlag ?? (await recordedCourseFile(file));
+        const course = courseFile === undefined ? null : await openCourse(courseFile, weighLabs);
         const inputs = [file, reportsFileOf(file), course?.course.file, course?.course.corrections];
         const output = optionalOutput(out, { inputs });
         const stored = await readResultsFile(file);
+        refuseTrusted(stored, file, courseFlag);
+        if (course === null) noteIgnoredCourse();
         const results = cappedAt(safetyCap, course?.rescore(stored, file) ?? stored);
         // The failure reports and the folder of the graded code add details to the document.
         const details = { source: sourceOf(file, results.submission), reports: readReports(file) };
@@ -58,6 +59,7 @@ ${FOR_GRADEBOOKS}`,
           ...details,
           ...conversion,
         });
+        if (output !== undefined) ignoreInTerm(output.path);
         if (output === undefined) process.stdout.write(document);
         else output.write(document);
       },

@@ -40,8 +40,9 @@ const gradeWithCourse: GradeFolder = async (folder, options) => {
   }
   const { gradeSubmission } = await import('./submission/grade-submission.ts');
   if (options.results && options.course === undefined) refuseCourseIn(folder);
-  const from = labsOnOffer(await openCourse(options.course), options);
-  return gradeSubmission(folder, { ...options, from });
+  const course = await openCourse(options.course);
+  if (course !== null && options.course === undefined) options.results?.trusted.push('course');
+  return gradeSubmission(folder, { ...options, from: labsOnOffer(course, options) });
 };
 
 /** Opens the `--json` file, if there is one. */

@@ -30,8 +30,7 @@ const STORES = [
     stored: /^(s\d\/|cluster\.json$|clients$)/i,
   },
   { name: 'the secret of a term', marks: ['.raft-lab'], stored: /^\.raft-lab\/salt$/i },
-  { name: 'the facts of a term', marks: ['course.yaml'], stored: /^term\.json$/i },
-  { name: 'the facts of a term', marks: ['course.yml'], stored: /^term\.json$/i },
+  { name: 'the facts of a term', marks: ['term.json'], stored: /^term\.json$/i },
 ] as const;
 
 /**

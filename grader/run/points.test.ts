@@ -152,7 +152,7 @@ describe('a lab', () => {
 it('the grade has the sum of all labs, the submission and the seeds', () => {
   const lab = labWith(graded({ points: 1 }, runs(1, 9)));
   expect(gradeAll('alice', 5, [lab, lab, lab])).toEqual({
-    version: 8,
+    version: 9,
     node: null,
     submission: 'alice',
     firstSeed: 5,

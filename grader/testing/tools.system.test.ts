@@ -15,9 +15,10 @@ import { expect, it } from 'vitest';
 
 it('installs once, again for a new lock file, and keeps the old tools if npm fails', async () => {
   const root = mkdtempSync(join(tmpdir(), 'raft-tools-'));
-  const [tools, tool] = [join(root, 'tools'), join(root, 'tool')];
-  for (const folder of [tools, tool]) mkdirSync(folder);
-  symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
+  const [tools, tool] = [join(root, '.ci/tools'), join(root, 'tool')];
+  for (const folder of [tools, tool]) mkdirSync(folder, { recursive: true });
+  for (const name of ['node_modules', 'grader'])
+    symlinkSync(resolve(name), join(root, name), 'junction');
   cpSync('.ci/tools/install.ts', join(tools, 'install.ts'));
   const lockTool = async (version: string) => {
     writeFileSync(join(tool, 'package.json'), JSON.stringify({ name: 'tool', version }));
@@ -29,7 +30,7 @@ it('installs once, again for a new lock file, and keeps the old tools if npm fai
     const lock = readFileSync(join(tools, 'package-lock.json'), 'utf8');
     writeFileSync(
       join(tools, 'package-lock.json'),
-      lock.replaceAll('file:../tool', `file:${tool}`),
+      lock.replaceAll('file:../../tool', `file:${tool}`),
     );
   };
   const install = () => execaNode(join(tools, 'install.ts'), { reject: false });

@@ -9,7 +9,11 @@ describe('results are refused', () => {
       '{',
       /^it is not JSON \(line 1, column \d: .*\); name a file that `raft-lab grade --json` wrote$/,
     ],
-    ['of another version', '{"version": 9}', /^its version is 9; this kit reads versions 1 to 8$/],
+    [
+      'of another version',
+      '{"version": 10}',
+      /^its version is 10; this kit reads versions 1 to 9$/,
+    ],
     ['without fields', '{"version": 1}', /it must have required property 'submission'$/],
     ['that are no object', '[]', /it must be object$/],
   ])('%s', (_what, text, message) => {

@@ -26,7 +26,14 @@ interface LateInputs {
 
 export function gradingFor(submissions: readonly StoredSubmission[], at = 0): GradedClass {
   const labs = new Set(submissions.flatMap(({ results }) => results.labs.map(({ id }) => id)));
-  return { path: `results-${at}`, labs: [...labs], submissions, ungraded: [], isWhole: true };
+  return {
+    path: `results-${at}`,
+    labs: [...labs],
+    submissions,
+    ungraded: [],
+    isWhole: true,
+    downloadedAt: Infinity,
+  };
 }
 
 export function accountsFor(

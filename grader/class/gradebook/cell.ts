@@ -5,18 +5,19 @@
  */
 import { ClassError } from '../class-error.ts';
 import { shownName } from '../intake/unreadable.ts';
-import { type DecimalMark, numbersIn } from '../lists/numbers.ts';
+import type { DecimalMark } from '../lists/numbers.ts';
 import { inQuotes, type TableRow } from '../lists/table.ts';
 import { type Account, isAbsent, type LabAccount, totalOf } from './account.ts';
 import { type Doubt, isDoubt, STILL_OPEN } from './doubt.ts';
 import {
   BYPASSED_PENALTY,
   DOUBLE_PENALTY,
-  isLoweredByPlatform,
+  LOWERED_ENTRY,
   MISSING_PENALTY,
   type PenaltyRule,
   SKIPPED_GRADE,
 } from './late/platform-penalty.ts';
+import { plainEntry } from './plain-entry.ts';
 
 /** A column of the gradebook, with its labs. */
 export interface BookColumn {
@@ -36,8 +37,8 @@ interface GradedCell {
 
 type CellOutcome =
   | ({ readonly kind: 'new' } & GradedCell)
-  /** The platform has this grade already. `lowered` is its entry after the platform's penalty. */
-  | ({ readonly kind: 'equal'; readonly lowered?: string } & GradedCell)
+  /** The platform has this grade already. */
+  | ({ readonly kind: 'equal' } & GradedCell)
   /**
    * The entry stays, or the cell stays empty. `grade` is the kit's own, if that has led to the decision. It is `null`
    * while the student can still hand in.
@@ -47,20 +48,21 @@ type CellOutcome =
 
 export type BookCell = { readonly column: BookColumn } & CellOutcome;
 
+/** The kit's grade when a cell was last without a doubt. It is `null` while the student could still hand in. */
+type EarlierGrade = number | null | undefined;
+
 /** The author of an entry on the platform, as `merge.ts` determines it. */
 export type EntryOrigin =
-  /** The kit has written `grade`, and no later one that may have been imported. The platform can have lowered it. */
-  | { readonly kind: 'own'; readonly grade: number; readonly isLowered: boolean }
+  /** The kit has written this entry, to the digit. */
+  | { readonly kind: 'own' }
   /** `--replace` has given this entry to the kit. */
   | { readonly kind: 'replaced' }
-  /** The kit has written another grade since. Either that file was not imported, or somebody has restored the entry. */
-  | { readonly kind: 'earlier' }
-  /** The kit has deducted for late days in `grade`, and the entry is lower still. */
-  | { readonly kind: 'doubled'; readonly grade: number }
-  /** The export is older than one that had another entry. */
-  | { readonly kind: 'stale' }
-  /** Somebody else has made the entry, or the cell is empty. `grade` is the kit's last grade, if it has had one. */
-  | { readonly kind: 'other'; readonly grade: number | null | undefined };
+  /** The file has an earlier state than `seen`. Either it is old, or somebody has undone a change. */
+  | { readonly kind: 'earlier'; readonly seen: string }
+  /** The file hides the entry. `entry` is the last one that the term knows. */
+  | { readonly kind: 'hidden'; readonly entry: string; readonly grade: EarlierGrade }
+  /** Somebody else has made the entry, or the cell is empty. The platform may have lowered `loweredFrom` to it. */
+  | { readonly kind: 'other'; readonly grade: EarlierGrade; readonly loweredFrom?: number };
 
 /** The state of a cell on the platform. */
 export interface CellEntry {
@@ -81,17 +83,17 @@ export interface CellEntry {
   /** A doubt about the row, which holds back each grade in it. */
   readonly doubt?: Doubt | undefined;
   /** A doubt about the file, which holds back a grade that would be written. */
-  readonly obstacle?: CellObstacle | undefined;
+  readonly obstacle?: Doubt | undefined;
   /** True if `keep` in the course file names the student and a lab of the column. */
   readonly isKept?: boolean;
-  /** The time of grading in Moodle's worksheet. */
-  readonly gradedAt?: string | undefined;
+  /** The time of grading in Moodle's worksheet, or of reopening. */
+  readonly changedAt?: string | undefined;
   /** Absent if nothing is known about it. */
   readonly origin?: EntryOrigin;
   /** The relation of the present results to those behind the kit's last grade. */
   readonly lineage?: 'same' | 'successor' | 'unrelated';
   /** Set if the platform calls the upload late. */
-  readonly penalty?: PenaltyRule & { readonly platform: string; readonly isWorksheet: boolean };
+  readonly penalty?: PenaltyRule;
 }
 
 /**
@@ -99,9 +101,6 @@ export interface CellEntry {
  * and `impossible` for Moodle's worksheet if the course allows one.
  */
 export type ExcessRule = 'cap' | 'allow' | 'undecided' | 'impossible';
-
-/** The remedy of the doubts that `keep` or `--replace` settles. The report adds the students to it. */
-export const KEEP_OR_REPLACE = 'Keep the entry, or replace it.';
 
 /**
  * @param account - `undefined` for a row whose student has no results.
@@ -114,16 +113,19 @@ export function decideCell(
 ): BookCell {
   const doubtful = (doubt: Doubt): BookCell => ({ column, ...waiting(doubt) });
   const awaitsGrade = UNGRADED.test(entry.text);
-  const text = awaitsGrade ? '' : entry.text;
   const { origin = UNKNOWN_ORIGIN } = entry;
+  const shown = origin.kind === 'hidden' ? origin.entry : entry.text;
+  const text = awaitsGrade ? '' : shown;
   const labs = labsIn(account, column);
   const { points, possible } = totalOf(labs);
   const canHandIn = points === STILL_OPEN;
   const hasNothing = isAbsent(labs) && (canHandIn || !isDoubt(points));
   const kept = { column, kind: 'kept', entry: text, grade: canHandIn ? null : 0 } as const;
   if (isExempt(text) || entry.isKept) return { column, kind: 'kept', entry: text };
-  if (origin.kind === 'stale') return doubtful(STALE_EXPORT);
-  if ((hasNothing || canHandIn) && text !== '' && origin.kind === 'other') return kept;
+  // A student without an upload keeps an entry by hand.
+  const lacksGrade = hasNothing || canHandIn || (isAbsent(labs) && isUnprovenZero(points));
+  if (lacksGrade && origin.kind === 'earlier') return { column, ...doubtEarlier(text, origin) };
+  if (lacksGrade && text !== '' && ['other', 'hidden'].includes(origin.kind)) return kept;
   if (isDoubt(points) && !canHandIn)
     return doubtful({ ...points, lab: labs.find((lab) => lab.points === points)?.id ?? '' });
   if (entry.doubt !== undefined) return doubtful(entry.doubt);
@@ -154,16 +156,12 @@ export function decideCell(
   if (outcome.kind === 'doubt') return { column, ...outcome };
   if (isBeforePenalty && entry.penalty.platform === 'moodle' && !entry.penalty.isWorksheet)
     return doubtful(BYPASSED_PENALTY);
-  const { obstacle, isReplaced } = entry;
-  if (obstacle !== undefined && obstacle.harmlessGrade !== grade && !isReplaced)
-    return doubtful(obstacle);
+  if (entry.obstacle !== undefined && !entry.isReplaced) return doubtful(entry.obstacle);
   return { column, ...outcome, isBeforePenalty };
 }
 
-/** A doubt about writing into a cell. */
-export interface CellObstacle extends Doubt {
-  /** The one grade that overrides nothing, because the platform has it already. */
-  readonly harmlessGrade?: number | undefined;
+function isUnprovenZero(points: number | Doubt): boolean {
+  return isDoubt(points) && points.isUnprovenZero === true;
 }
 
 const UNKNOWN_ORIGIN: EntryOrigin = { kind: 'other', grade: undefined };
@@ -183,40 +181,41 @@ interface PresentGrade {
 
 function mergeGrade(present: PresentGrade, entry: CellEntry): CellOutcome {
   const { grade, hasNothing } = present;
-  const { text, origin = UNKNOWN_ORIGIN, lineage = 'same' } = entry;
-  const [value, other] = numbersIn(text, entry.mark);
-  if (origin.kind === 'own' && origin.isLowered && origin.grade === grade)
-    return { kind: 'equal', grade, lowered: text };
-  if (value === grade && other === undefined) {
+  const { text, origin = UNKNOWN_ORIGIN, lineage = 'same', penalty } = entry;
+  const written: CellOutcome = { kind: 'new', grade };
+  if (origin.kind === 'earlier') {
+    // To write the very grade that the term has seen loses nothing.
+    return text === '' && origin.seen === `${grade}` ? written : doubtEarlier(text, origin);
+  }
+  const isUndisputed = 'grade' in origin && origin.grade === grade;
+  const isReplaced = entry.isReplaced && !(isUndisputed && entry.isOneOfSeveral);
+  const disputed = (cause: string, there = `${text} there`): CellOutcome =>
+    waiting({ cause, remedy: '', isAboutEntry: true, detail: `${there}, ${grade} here` });
+  if (origin.kind === 'hidden') {
+    if (isReplaced) return written;
+    if (!isUndisputed) return disputed(HIDDEN_ENTRY, text === '' ? 'hidden' : `last ${text} there`);
+    return text === `${grade}` ? { kind: 'equal', grade } : { kind: 'kept', entry: text, grade };
+  }
+  if (plainEntry(entry) === `${grade}`) {
     const doubt = doubtAboutEqual(present, entry);
     return doubt === null ? { kind: 'equal', grade } : waiting(doubt);
   }
-  const isUndisputed = origin.kind === 'other' && origin.grade === grade;
-  const isReplaced = entry.isReplaced && !(isUndisputed && entry.isOneOfSeveral);
-  if (text === '' || isReplaced) return { kind: 'new', grade };
-
-  const detail = `${text} there, ${grade} here`;
-  const disputed = (cause: string): CellOutcome =>
-    waiting({ cause, remedy: KEEP_OR_REPLACE, detail });
-  switch (origin.kind) {
-    case 'own':
-    case 'replaced':
-      if (lineage === 'unrelated')
-        return disputed('The entry is from other results, which these do not continue.');
-      if (hasNothing && lineage !== 'same')
-        return disputed('The entry is for an upload that the results no longer have.');
-      return { kind: 'new', grade };
-    case 'earlier':
-      return disputed(
-        'The gradebook has an earlier entry. Either the last file was not imported, or somebody has restored that entry.',
-      );
-    case 'doubled':
-      return waiting({ ...DOUBLE_PENALTY, detail: `${text} there, ${origin.grade} imported` });
-    default:
-      return isUndisputed
-        ? { kind: 'kept', entry: text, grade }
-        : disputed('The gradebook has another entry.');
+  if (text === '' || isReplaced) return written;
+  if (origin.kind !== 'other') {
+    if (lineage === 'unrelated')
+      return disputed('The entry is from other results, which these do not continue.');
+    if (hasNothing && lineage !== 'same')
+      return disputed('The entry is for an upload that the results no longer have.');
+    return written;
   }
+
+  const { loweredFrom } = origin;
+  const there =
+    loweredFrom === undefined ? `${text} there` : `${text} there, ${loweredFrom} imported`;
+  const mayBeLowered = loweredFrom !== undefined && penalty !== undefined && !penalty.isOff;
+  if (mayBeLowered && penalty.by === 'kit') return waiting({ ...DOUBLE_PENALTY, detail: there });
+  if (isUndisputed) return { kind: 'kept', entry: text, grade };
+  return disputed(mayBeLowered ? LOWERED_ENTRY : 'The gradebook has another entry.', there);
 }
 
 /** Doubts an entry that equals the grade, if the platform should have lowered it. */
@@ -226,20 +225,27 @@ function doubtAboutEqual(
 ): Doubt | null {
   // A worksheet has the grades before the penalty, and no penalty lowers a 0.
   if (penalty === undefined || penalty.isWorksheet || grade === 0) return null;
-  if (origin.kind === 'doubled') return DOUBLE_PENALTY;
-  if (origin.kind === 'own' && origin.isLowered)
-    return penalty.platform === 'canvas' ? SKIPPED_GRADE : BYPASSED_PENALTY;
-  if (origin.kind === 'own' && penalty.by === 'platform') return MISSING_PENALTY;
+  if (origin.kind === 'own') return penalty.by === 'platform' ? MISSING_PENALTY : null;
+  if (origin.kind !== 'other' || origin.loweredFrom === undefined) return null;
+  if (penalty.by === 'kit') return penalty.isOff ? null : DOUBLE_PENALTY;
   // The platform of a course without a late policy may deduct too.
-  const earlier = origin.kind === 'other' ? (origin.grade ?? grade) : grade;
-  const mayDeduct = penalty.by !== 'kit' && penalty.platform === 'canvas' && !isSettled;
-  return mayDeduct && isLoweredByPlatform(earlier, `${grade}`, penalty) ? SKIPPED_GRADE : null;
+  if (penalty.by === 'nobody' && (isSettled || penalty.isOff)) return null;
+  if (penalty.platform === 'canvas') return SKIPPED_GRADE;
+  return penalty.by === 'platform' ? BYPASSED_PENALTY : null;
 }
 
-const STALE_EXPORT = {
-  cause: 'The file is older than an export that the term has seen, which had another entry.',
-  remedy: 'Download it from the platform again.',
-};
+function doubtEarlier(text: string, { seen }: { readonly seen: string }): CellOutcome {
+  return waiting({
+    cause:
+      'The file lacks an entry that the term has seen. Either the file is old, or somebody has undone a change.',
+    remedy: 'If it is old, download it again.',
+    isAboutEntry: true,
+    detail: `${text || 'nothing'} there, ${seen || 'nothing'} before`,
+  });
+}
+
+const HIDDEN_ENTRY =
+  "Moodle has opened another attempt, so the worksheet hides the entry. The student's grading page shows it.";
 
 const WITHDRAWN_GRADE = {
   cause: "The entry is the kit's, but the student has no grade any more.",

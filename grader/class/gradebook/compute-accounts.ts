@@ -8,12 +8,14 @@
  * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best.
  * 5. `afterCorrections` applies the instructor's corrections.
  */
+import { extraCreditOf } from '../../grade/course/course.ts';
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
 import { shownName } from '../intake/unreadable.ts';
 import type { Correction } from '../lists/correction-list.ts';
 import type { NamedPerson } from '../lists/match-rows.ts';
+import type { TimeList, TimeRow } from '../lists/time-list.ts';
 import type { StoredList } from '../term-file/format.ts';
 import { listedFor } from '../uploads/uploads.ts';
 import { doubtAboutAbsence } from './absence.ts';
@@ -23,10 +25,16 @@ import { afterCorrections, assignCorrections } from './corrections.ts';
 import { STILL_OPEN } from './doubt.ts';
 import type { Facts } from './facts.ts';
 import type { GradedClass } from './grading.ts';
-import { type DueDates, ownDueDate, readDueDates, readExtensions } from './late/due-dates.ts';
+import { type DueDates, readDueDates, readExtensions } from './late/due-dates.ts';
 import { afterLateDays, type StudentCalendar } from './late/late.ts';
 import type { LatePolicy } from './late/late-policy.ts';
-import { type GivenList, termListsOf } from './late/listed-times.ts';
+import { termListsOf } from './late/listed-times.ts';
+import {
+  type ClassDueDate,
+  type DueDateRow,
+  otherClassDate,
+  studentDueDate,
+} from './late/platform-due.ts';
 import { doubtAboutNewer } from './late/upload-time.ts';
 import { withJoiners } from './names.ts';
 import { type Scoring, storedLab } from './stored-lab.ts';
@@ -48,7 +56,7 @@ export interface Gradebook extends Scoring {
   readonly policy: LatePolicy | null;
   /** The text of `--due`. */
   readonly due: string | undefined;
-  readonly lists: readonly GivenList[];
+  readonly lists: readonly TimeList[];
   readonly corrections: readonly Correction[];
   /** The present time, in milliseconds. Nobody gets 0 while they can still hand in. */
   readonly now: number;
@@ -100,8 +108,9 @@ export function computeAccounts(
     book,
     dates,
     rowsOf,
+    classDates: new Map(lists.map((list) => [list.stored.hash, classDateIn(list, dates)])),
     checkAbsence: absenceCheck(students, gradings),
-    extraCredit: columns.flatMap(({ extraCredit = [] }) => extraCredit),
+    extraCredit: extraCreditOf(course),
     possible: new Map(ids.map((id) => [id, possiblePoints(id, students, book)])),
   };
   const withoutResults = [
@@ -115,10 +124,10 @@ export function computeAccounts(
     const calendar: StudentCalendar = {
       rowsOf: ({ grading }) => rowsOf(student, grading),
       dueIn: (lab) =>
-        ownDueDate(
+        studentDueDate(
           dates.get(lab) ?? NO_DUE_DATE,
           extensionOf(student, lab),
-          listedDues(student, lab, term),
+          listedRows(student, lab, term),
         ),
       isSettled: (lab) => corrections.some((row) => row.lab === lab && row.isTotal),
     };
@@ -145,6 +154,8 @@ interface TermContext {
   readonly book: Gradebook;
   readonly dates: DueDates;
   readonly rowsOf: (student: Student, grading: GradedClass) => readonly ListedUpload[];
+  /** See `otherClassDate`. The keys are the hashes of the lists. */
+  readonly classDates: ReadonlyMap<string, ClassDueDate | null>;
   readonly checkAbsence: AbsenceCheck;
   readonly extraCredit: readonly string[];
   /** The points for a full score in each lab, for the students without results. */
@@ -152,7 +163,12 @@ interface TermContext {
 }
 
 /** A lab without a due date can still have an extension on the platform. Its zone is the last one to end a day. */
-const NO_DUE_DATE = { text: '2000-01-01 23:59', zone: '-12:00', deadline: (): number => -Infinity };
+const NO_DUE_DATE = {
+  text: '2000-01-01 23:59',
+  zone: '-12:00',
+  time: -Infinity,
+  deadline: (): number => -Infinity,
+};
 
 function possiblePoints(lab: string, students: readonly Student[], scoring: Scoring): number {
   for (const work of students.flatMap(({ works }) => works)) {
@@ -162,26 +178,33 @@ function possiblePoints(lab: string, students: readonly Student[], scoring: Scor
   return 0;
 }
 
-/** Returns a student's rows about a lab: in the class list of its grading, and in the lists of the command. */
-function listedRows(student: Student, lab: string, { book, rowsOf }: TermContext) {
+function classDateIn({ stored, gradings }: TermList, dates: DueDates): ClassDueDate | null {
+  const due = dates.get(gradings[0]?.labs[0] ?? '');
+  return due === undefined || stored.kind === 'table' ? null : otherClassDate(stored.rows, due);
+}
+
+/** Returns a student's rows about a lab: in the class list of its grading, and in the lists of times. */
+function listedRows(
+  student: Student,
+  lab: string,
+  { book, rowsOf, classDates }: TermContext,
+): readonly (DueDateRow & Pick<TimeRow, 'isDraft' | 'isReopened'>)[] {
   return book.gradings
     .filter(({ labs }) => labs.includes(lab))
     .flatMap((grading) => {
       const { submission, person = {} } =
         student.works.find((one) => one.grading === grading) ?? {};
       const recorded = submission && 'results' in submission && listedFor(submission, person);
-      const rows = rowsOf(student, grading);
-      // The term has the worksheet of the grading, or a newer one.
-      const isReplaced =
-        grading.downloadedAt !== undefined && rows.some(({ list }) => list.kind === 'worksheet');
-      return [...(recorded && !isReplaced ? [recorded] : []), ...rows];
+      const rows = rowsOf(student, grading).filter(({ isOfPartner }) => !isOfPartner);
+      // The term has the worksheet of the grading, or a later one.
+      const isReplaced = rows.some(({ list }) => list.kind === 'worksheet');
+      const listed = rows.map((row) => ({
+        ...row,
+        submitted: row.stated,
+        classDate: classDates.get(row.list.hash) ?? null,
+      }));
+      return [...(recorded && !isReplaced ? [recorded] : []), ...listed];
     });
-}
-
-function listedDues(student: Student, lab: string, term: TermContext) {
-  return listedRows(student, lab, term).flatMap(({ dues = [], source }) =>
-    dues.map((text) => ({ text, source })),
-  );
 }
 
 /** Returns the account of a lab before late days and corrections. */
@@ -202,7 +225,8 @@ function beginLab(
   };
   const { points = 0, grade = null, possible = term.possible.get(id) ?? 0 } = stored ?? {};
   const steps = [...(stored?.steps ?? (work === null ? [missing] : []))];
-  const draft = upload && listedRows(student, id, term).at(-1);
+  const listed = listedRows(student, id, term);
+  const draft = upload && listed.at(-1);
   if (draft?.isDraft)
     steps.unshift({ kind: 'draft', text: 'The upload is a draft.', source: draft.source });
 
@@ -225,9 +249,10 @@ function beginLab(
   // A student who has only joined the class is in no download.
   const grading = student.works.length > 0 ? (work?.grading ?? gradings[0]) : undefined;
   const rows = work === null ? [] : calendar.rowsOf(work);
+  const isReopened = listed.some((row) => row.isReopened);
   const early =
     upload === null
-      ? doubtAboutAbsence(calendar.dueIn(id), { policy, now, grading, rows })
+      ? doubtAboutAbsence(calendar.dueIn(id), { policy, now, grading, rows, isReopened })
       : doubtAboutDueDate(calendar.dueIn(id), {
           now,
           isForLab: !isForEarlierDate,
@@ -239,22 +264,16 @@ function beginLab(
   return {
     ...{ id, possible, steps, points: doubt ?? points, work, grade, isExtraCredit },
     ...{ days: 0, percent: 100, penalty: 0 },
-    ...platformStatements(upload, rows),
+    isMarkedLate: upload !== null && isMarkedLate(upload, rows),
   };
 }
 
-/** Returns what the platform says about an upload. Its newest worksheet counts before its download. */
-function platformStatements(
-  upload: StoredSubmission | null,
-  rows: readonly ListedUpload[],
-): Pick<LabAccount, 'isMarkedLate' | 'listedEntry'> {
+/** True if the platform calls an upload late. Its newest worksheet counts before its download. */
+function isMarkedLate(upload: StoredSubmission, rows: readonly ListedUpload[]): boolean {
   const row = rows.findLast(({ list, isOfPartner }) => list.kind === 'worksheet' && !isOfPartner);
   // Code that was on time keeps `isLate: false` if the student hands it in again. Canvas still deducts.
-  const isLateFile = upload?.isLate === true || /_late_\d+_\d+_/i.test(upload?.canvasFile ?? '');
-  return {
-    isMarkedLate: upload !== null && (row?.lateBy ? row.lateBy.length > 0 : isLateFile),
-    listedEntry: row && { text: row.grade ?? '', saved: row.list.saved, labs: row.list.labs },
-  };
+  const isLateFile = upload.isLate === true || /_late_\d+_\d+_/i.test(upload.canvasFile ?? '');
+  return row?.lateBy ? row.lateBy.length > 0 : isLateFile;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** A doubt takes the place of a grade that could be wrong. No file of the gradebook has such a grade. */
 import { shellWord } from '../../run/report/replay-hint.ts';
+import type { GradedClass } from './grading.ts';
 
 export interface Doubt {
   /** A sentence that says why there is no grade. The report lists all students with the same cause together. */
@@ -10,6 +11,10 @@ export interface Doubt {
   readonly lab?: string;
   /** The facts about this student, such as two times that disagree. */
   readonly detail?: string;
+  /** Set if `keep` or `--replace` settles it. The report adds both to the remedy, with the names of the students. */
+  readonly isAboutEntry?: true;
+  /** Set if it only holds back the 0 of a student without an upload. An entry by hand then needs no question. */
+  readonly isUnprovenZero?: true;
 }
 
 /** Takes the place of a grade like a doubt, but the instructor has nothing to settle. */
@@ -20,7 +25,12 @@ export function isDoubt(points: number | Doubt): points is Doubt {
 }
 
 /** Returns the command that grades the new uploads of a results folder, and records the times of a newer list. */
-export function regradeCommand(results: string, ...options: readonly string[]): string {
-  const words = [shellWord(results), '<submissions> --roster <list>', ...options];
-  return `npx raft-lab class regrade ${words.join(' ')} --out <folder>`;
+export function regradeCommand(
+  { path, labs, isInTerm }: Pick<GradedClass, 'path' | 'labs' | 'isInTerm'>,
+  ...options: readonly string[]
+): string {
+  const inputs = ['<submissions> --roster <list>', ...options].join(' ');
+  return isInTerm
+    ? `npx raft-lab class grade ${inputs} --lab ${labs.join(' ')}`
+    : `npx raft-lab class regrade ${shellWord(path)} ${inputs} --out <folder>`;
 }

@@ -116,9 +116,8 @@ export function writeImport(
 /** Returns the content of a cell in the file; `null` if it has none that is certain. */
 function contentOf(cell: BookCell, { platform, mark }: ExportSheet): CsvCell | null {
   if (cell.kind === 'doubt') return null;
-  if (cell.kind === 'new') return cell.grade;
-  const entry = cell.kind === 'kept' ? cell.entry : cell.lowered;
-  if (entry === undefined) return cell.grade ?? null;
+  if (cell.kind !== 'kept') return cell.grade;
+  const { entry } = cell;
   // Canvas imports only the cells that differ from its own.
   if (isOpen(cell) && platform.name === 'canvas') return '';
   // A number is written without thousands separators, because Canvas reads `1,000` as 1.

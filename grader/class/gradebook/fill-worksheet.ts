@@ -20,6 +20,7 @@ import type { GradedClass } from './grading.ts';
 import { MINUTE_MS } from './late/late-policy.ts';
 import { isWorksheetOf } from './late/listed-times.ts';
 import type { BookLine, PlatformSheet } from './lines.ts';
+import { WORKSHEET_ZERO } from './plain-entry.ts';
 import { scaleOf, type TargetChoice } from './targets.ts';
 import { asHtml, tutorsWordsIn, updateComment } from './worksheet-comment.ts';
 
@@ -74,43 +75,49 @@ export function asPlatformSheet(
   return {
     list,
     columns: [{ title: UNNAMED_COLUMN, labs: selected, points }],
-    entryOf: ({ row, submitted }) => ({
-      text: entryAt(row, grade),
-      mark,
-      gradedAt: row.cells[worksheet.graded ?? -1]?.match(/.*\d.*/)?.[0],
-      isLocked: isLocked(row, worksheet),
-      isReopened: isReopenedRow(row, worksheet),
-      hasUpload: /\d/.test(submitted ?? ''),
-    }),
+    entryOf({ row, submitted }) {
+      const isReopened = isReopenedRow(row, worksheet);
+      const time = row.cells[(isReopened ? worksheet.submitted : worksheet.graded) ?? -1];
+      return {
+        ...{ text: entryAt(row, grade), mark, isReopened },
+        changedAt: time?.match(/.*\d.*/)?.[0],
+        isLocked: isLocked(row, worksheet),
+        hasUpload: /\d/.test(submitted ?? ''),
+      };
+    },
   };
+}
+
+export interface WorksheetRules {
+  readonly facts: Facts;
+  /** The due date of the assignment, whose time zone is that of the worksheet. */
+  readonly due: string | null;
+  /** False if the course says that a grade opens no further attempt. */
+  readonly mayReopen: boolean;
 }
 
 /**
  * Returns the worksheet with only the rows whose grade or comment changes.
  *
- * @param due - The due date of its assignment, whose time zone is that of the worksheet.
  * @throws ClassError if the time of a grade cannot be read.
  */
 export function writeWorksheet(
   { worksheet, list }: AssignmentSheet,
   lines: readonly BookLine[],
-  { facts, due }: { readonly facts: Facts; readonly due: string | null },
+  rules: WorksheetRules,
 ): string {
+  const { facts, due } = rules;
   const { head, grade, graded, comments } = worksheet;
   const { file } = list.layout;
   if (comments === null) facts.state(`${file} has no column for feedback comments.`);
   const changes = lines.flatMap((line) => changeOf(line, worksheet) ?? []);
-  facts.list(
-    'If Moodle grants attempts automatically, set that to "Manually" first, or this import uses up a reopened attempt of',
-    changes.filter(({ isNew, isReopened }) => isNew && isReopened).map(({ student }) => student),
-  );
-  const hasComments = comments !== null && keepsComments(changes, facts);
+  const hasComments = comments !== null && keepsComments(changes, rules);
   const rows = changes
     .filter(({ isNew, comment, isOfTutor }) => isNew || (hasComments && comment && !isOfTutor))
     .map((change) => {
       const { cells, raw = cells } = change.row;
       const row: CsvCell[] = head.cells.map((_, at) => raw[at] ?? '');
-      row[grade] = change.grade;
+      row[grade] = change.grade || WORKSHEET_ZERO;
       if (graded !== null) row[graded] = timeForMoodle(change.row, graded, { file, due });
       if (comments !== null) row[comments] = change.comment ?? asHtml(cells[comments] ?? '');
       return row;
@@ -130,7 +137,6 @@ interface RowChange {
   readonly comment: string | null;
   /** True if its comment has a tutor's words. */
   readonly isOfTutor: boolean;
-  readonly isReopened: boolean;
 }
 
 function isReopenedRow({ cells }: TableRow, { maximum }: Worksheet): boolean {
@@ -144,29 +150,41 @@ function changeOf(line: BookLine, worksheet: Worksheet): RowChange | null {
   if (account === undefined || listed === undefined || cell === undefined) return null;
   if (cell.kind === 'kept' || cell.kind === 'doubt') return null;
   const old = listed.row.cells[comments ?? -1] ?? '';
-  // If Moodle grants attempts automatically, a grade opens the next one. A comment would go there, and erase the grade.
-  const isReopened = isReopenedRow(listed.row, worksheet);
+  // A comment alone would give the empty attempt an empty grade, and erase the earlier one from the gradebook.
+  const isHidden = cell.kind === 'equal' && isReopenedRow(listed.row, worksheet);
   return {
     student: account.id,
-    isReopened,
     row: listed.row,
     grade: cell.grade,
     isNew: cell.kind !== 'equal',
-    comment: comments === null || isReopened ? null : updateComment(old, account, cell),
+    comment: comments === null || isHidden ? null : updateComment(old, account, cell),
     isOfTutor: tutorsWordsIn(old) !== '',
   };
 }
 
 /**
- * True if the file can have its column of comments. The worksheet has a comment without its links, and without any text
- * that looks like a tag. Moodle would store that in place of a tutor's comment, so such a row needs a file without them.
+ * True if the file can have its column of comments. A new grade rules that out in two cases:
+ *
+ * - If Moodle grants attempts automatically, the grade opens the next one. The comment would go there, and erase the
+ *   grade from the gradebook.
+ * - The worksheet has a tutor's comment without its links, and without any text that looks like a tag. Moodle would
+ *   store that in its place.
  */
-function keepsComments(changes: readonly RowChange[], facts: Facts): boolean {
+function keepsComments(
+  changes: readonly RowChange[],
+  { facts, mayReopen }: WorksheetRules,
+): boolean {
   const ofTutors = changes.filter(({ isOfTutor }) => isOfTutor);
   facts.list(
     "These comments have a tutor's words and an earlier grade, so correct them on the grading page",
     ofTutors.filter(({ comment }) => comment !== null).map(({ student }) => student),
   );
+  if (mayReopen && changes.some(({ isNew }) => isNew)) {
+    facts.state(
+      'The file has no comments, because with automatic attempts they erase a new grade. If the assignment has one attempt, or you grant them manually, add "moodleAttempts: manual" to the course file.',
+    );
+    return false;
+  }
   const endangered = ofTutors.filter(({ isNew }) => isNew).map(({ student }) => student);
   if (endangered.length === 0) return true;
   facts.list("The file has no comments, because Moodle would damage a tutor's for", endangered);

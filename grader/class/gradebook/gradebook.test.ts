@@ -139,6 +139,7 @@ describe('the grading worksheet of Moodle', () => {
     return writeWorksheet(sheet, linesOf(accountsFor([[one]]), columns, { rules, facts }), {
       facts,
       due: null,
+      mayReopen: false,
     });
   }
 

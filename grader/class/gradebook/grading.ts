@@ -19,9 +19,11 @@ export interface GradedClass {
   readonly ungraded: readonly UngradedSubmission[];
   /** False for a shard, and for a grading that has not reached its end. */
   readonly isWhole: boolean;
-  /** The time of its newest download, in milliseconds, if the term knows it. */
+  /** True if `class grade` finds these results, and builds on them. */
+  readonly isInTerm?: boolean;
+  /** The latest time that the instructor has stated for one of its downloads, in milliseconds. */
   readonly downloadedAt?: number | undefined;
-  /** The hash of these results, and then those of the results that they replace. Only an import in a term needs them. */
+  /** The hash of these results, and then those of the results that they replace. */
   readonly hashes?: readonly string[] | undefined;
 }
 

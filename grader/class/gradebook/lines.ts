@@ -107,7 +107,7 @@ export function linesOf<Column extends BookColumn>(
     if (!labsOfGroups.includes(lab)) return undefined;
     return {
       cause: 'These students have no upload, but some uploads seem to be from groups.',
-      remedy: `Take Canvas's list of groups as the class list, and run ${regradeCommand(grading.path)}`,
+      remedy: `Take Canvas's list of groups as the class list, and run ${regradeCommand(grading)}`,
     };
   };
 
@@ -119,6 +119,7 @@ export function linesOf<Column extends BookColumn>(
         text: joinEntries([row, ...repeats].map((one) => sheet.entryOf(one, column).text)),
         doubt: column.labs.map((lab) => doubtAboutRow(place, lab)).find(Boolean),
         isOneOfSeveral: sheet.columns.length > 1,
+        isReplaced: account !== undefined && rules.replaced.has(account.id),
       };
       return { row, account, entry };
     });
@@ -146,13 +147,12 @@ export function linesOf<Column extends BookColumn>(
 function decideColumn(
   column: BookColumn,
   rows: readonly ShownRow[],
-  { excess, replaced, isKept, trace, sharedLabs = [] }: FillRules,
+  { excess, isKept, trace, sharedLabs = [] }: FillRules,
 ): readonly BookCell[] {
   const traced = trace?.(column, rows);
   const members = rows.map(({ account, entry: shown }, at) => {
     const entry = {
       ...(traced?.[at] ?? shown),
-      isReplaced: account !== undefined && replaced.has(account.id),
       isKept: account !== undefined && isKept?.(account, column) === true,
     };
     return { account, cell: decideCell(account, column, { entry, excess }) };
@@ -174,7 +174,7 @@ function doubtAboutOwner(upload: Account, lab: string, file: string): Doubt {
     : '';
   return {
     cause: `An upload has no certain row in ${file}. It holds back the students who may be its owners.`,
-    remedy: `${worksheet}Remove the upload if it is from nobody in the class, or add its owner's ids to the class list. Then run ${regradeCommand(work?.grading.path ?? '<results>', '--whole-class')}`,
+    remedy: `${worksheet}Remove the upload if it is from nobody in the class, or add its owner's ids to the class list. Then run ${regradeCommand(work?.grading ?? { path: '<results>', labs: [lab] }, '--whole-class')}`,
   };
 }
 

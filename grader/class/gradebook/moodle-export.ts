@@ -1,15 +1,14 @@
 /**
- * Checks an import into Moodle's gradebook against the assignment's grading worksheet. An export lacks three facts that
- * the worksheet has: the maximum grade, the marking workflow, and the grades that are not released yet.
+ * Checks an import into Moodle's gradebook against the assignment's grading worksheet. An export lacks two facts that the
+ * worksheet has: the maximum grade, and the marking workflow.
  */
 
 import { ClassError } from '../class-error.ts';
 import { shownName } from '../intake/unreadable.ts';
-import { numbersIn } from '../lists/numbers.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { StoredList } from '../term-file/format.ts';
-import type { LabAccount } from './account.ts';
-import type { BookColumn, CellEntry, CellObstacle } from './cell.ts';
+import type { BookColumn } from './cell.ts';
+import type { Doubt } from './doubt.ts';
 
 /**
  * Returns the newest worksheet of the assignment that has exactly the labs of a column.
@@ -37,30 +36,8 @@ export function refuseOtherMaximum({ title, points }: BookColumn, sheet: StoredL
   );
 }
 
-const USE_WORKSHEET =
-  'Return the grades with a new grading worksheet: --worksheet <csv>, without --export.';
-
-/** Doubts a new grade for a cell of an export, if it could override a grade that only the worksheet shows. */
-export function doubtAboutOverride(
-  { text, origin }: CellEntry,
-  labs: readonly LabAccount[],
-  { hasWorkflow, file }: StoredList,
-): CellObstacle | undefined {
-  if (hasWorkflow) {
-    return {
-      cause:
-        'The assignment has a marking workflow. An import into the gradebook would release each grade, and override those that are not released.',
-      remedy: USE_WORKSHEET,
-    };
-  }
-  const listed = labs.find(({ listedEntry }) => listedEntry?.text)?.listedEntry;
-  const isFirstGrade = text === '' && origin?.kind === 'other' && origin.grade === undefined;
-  if (listed === undefined || !isFirstGrade) return undefined;
-  const [grade, other] = numbersIn(listed.text);
-  return {
-    cause: 'The worksheet has a grade that the export does not show.',
-    remedy: USE_WORKSHEET,
-    detail: `${listed.text} in ${file}`,
-    harmlessGrade: other === undefined ? grade : undefined,
-  };
-}
+export const BYPASSED_WORKFLOW: Doubt = {
+  cause:
+    'The assignment has a marking workflow. An import into the gradebook would release each grade, and override those that are not released.',
+  remedy: 'Return the grades with a new grading worksheet: --worksheet <csv>, without --export.',
+};

@@ -2,18 +2,12 @@
 import type { Person } from '../formats/person.ts';
 import { idKey } from '../intake/people.ts';
 import type { ListedRow } from '../lists/class-list.ts';
-import type { StoredCell, StoredColumn } from '../term-file/format.ts';
+import type { StoredCell, StoredColumn, StoredList } from '../term-file/format.ts';
 import type { Account, LabAccount } from './account.ts';
 import { type BookCell, type BookColumn, type CellEntry, labsIn } from './cell.ts';
 import type { LatePolicy } from './late/late-policy.ts';
 import type { PenaltyRule } from './late/platform-penalty.ts';
-import {
-  type ColumnHistory,
-  plainEntry,
-  rememberCell,
-  traceEntries,
-  withHiddenEntries,
-} from './merge.ts';
+import { afterSeeing, isOfPerson, rememberCell, traceEntries } from './merge.ts';
 import { uploadOf } from './students.ts';
 
 /** The file that a command fills. */
@@ -21,7 +15,8 @@ export interface FilledFile {
   /** A worksheet belongs to `moodle`. */
   readonly platform: string;
   readonly isWorksheet: boolean;
-  readonly identity: StoredColumn['exports'][number];
+  /** A hash of its content. */
+  readonly hash: string;
 }
 
 /** A row of that file, with its entry in one column. */
@@ -41,8 +36,10 @@ function keysOf(person: Person): readonly string[] {
   return ids.length > 0 ? ids : [`name ${person.name}`];
 }
 
+type CellFinder = (person: Person) => StoredCell | undefined;
+
 /** Returns a function that finds a student's cell. An id that several cells share identifies none. */
-function indexCells(cells: readonly StoredCell[]): (person: Person) => StoredCell | undefined {
+function indexCells(cells: readonly StoredCell[]): CellFinder {
   const byKey = new Map<string, StoredCell | undefined>();
   for (const cell of cells)
     for (const key of keysOf(cell.person)) byKey.set(key, byKey.has(key) ? undefined : cell);
@@ -52,120 +49,145 @@ function indexCells(cells: readonly StoredCell[]): (person: Person) => StoredCel
       .find(Boolean);
 }
 
+/** Returns the cell of each of these students, which can be a new one, and the cells of all others. */
+function cellsOf({ cells }: StoredColumn, people: readonly Person[]) {
+  const found = people.map(indexCells(cells));
+  const own = people.map(({ group: _, ...ids }, at): StoredCell => {
+    const { person, ...known } = found[at] ?? { entry: '' };
+    return { person: { ...person, ...ids }, ...known };
+  });
+  // An export can have only one section of the class.
+  const seen = new Set(found);
+  return { own, others: cells.filter((cell) => !seen.has(cell)) };
+}
+
 export class TermCells {
-  readonly #stored: readonly StoredColumn[];
-  readonly #policy: LatePolicy | null;
+  #stored: readonly StoredColumn[];
+  readonly #deducts: PenaltyRule['by'];
   readonly #extraCredit: readonly string[];
-  readonly #indexes = new Map<StoredColumn, ReturnType<typeof indexCells>>();
-  /** For each traced column: the function that gives the stored column after the cells are decided. */
-  readonly #traced = new Map<BookColumn, (cells: readonly BookCell[]) => StoredColumn>();
-  readonly #replaced = new Set<StoredColumn>();
+  readonly #indexes = new Map<StoredColumn, CellFinder>();
+  /** For each traced column: the function that stores its cells, or only their entries if it gets none. */
+  readonly #traced = new Map<BookColumn, (decided?: readonly BookCell[]) => void>();
 
   constructor(
     stored: readonly StoredColumn[],
     rules: { readonly policy: LatePolicy | null; readonly extraCredit: readonly string[] },
   ) {
     this.#stored = stored;
-    this.#policy = rules.policy;
+    this.#deducts = rules.policy === null ? 'nobody' : (rules.policy.by ?? 'kit');
     this.#extraCredit = rules.extraCredit;
+  }
+
+  /** The columns for the term to keep. */
+  get columns(): StoredColumn[] {
+    return [...this.#stored];
+  }
+
+  /** Remembers the entries by hand in a worksheet that the command does not fill. */
+  see({ labs, rows }: Pick<StoredList, 'labs' | 'rows'>): void {
+    const graded = rows.filter(({ grade }) => grade !== undefined);
+    if (graded.length === 0) return;
+    const old = this.#find({ title: '', labs, points: null }, WORKSHEET);
+    const { own, others } = cellsOf(
+      old,
+      graded.map(({ person }) => person),
+    );
+    const cells = own.map((cell, at) => afterSeeing(cell, graded[at]?.grade ?? ''));
+    this.#replace(old, [...cells, ...others]);
   }
 
   /** Returns the entries of a column, each with its origin and with the penalty that awaits it. */
   trace(column: BookColumn, rows: readonly ShownRow[], file: FilledFile): readonly CellEntry[] {
     const old = this.#find(column, file);
-    const { exports, place } = placeExport(old.exports, file.identity);
-    const rule = this.#penaltyIn(column);
-    const history: ColumnHistory = {
-      export: place,
-      files: old.files,
-      // A worksheet has the grades before Moodle's penalty.
-      penalty: file.isWorksheet ? { ...rule, by: 'nobody' } : rule,
-    };
-    const cellOf = indexCells(old.cells);
-    const inFile = rows.map(({ row: { person }, account, entry }) => {
+    const { own, others } = cellsOf(
+      old,
+      rows.map(({ row, account }) => ({ ...personIn(account, column), ...row.person })),
+    );
+    const shown = rows.map(({ row, account, entry }, at) => {
       const labs = labsIn(account, column);
-      const uploads = labs.flatMap(({ work }) => uploadOf(work) ?? []);
-      const { group: _, ...ids } = person;
+      const isLate = labs.some(({ isMarkedLate }) => isMarkedLate);
+      const stored: StoredCell = own[at] ?? { person: row.person, entry: '' };
       return {
-        person: ids,
-        entry,
-        stored: cellOf(person),
-        isLate: labs.some(({ isMarkedLate }) => isMarkedLate),
-        upload: uploads.map(({ canvasFile }) => canvasFile).join(),
-        team: uploads[0] ?? person,
-        labs,
+        ...{ entry, labs, isLate, stored },
+        // A worksheet has the grades before Moodle's penalty.
+        mayBeLowered: isLate && !file.isWorksheet,
+        upload:
+          row.submitted ?? labs.flatMap(({ work }) => uploadOf(work)?.canvasFile ?? []).join(),
         results: gradingsOf(labs).flatMap(({ hashes }) => hashes?.[0] ?? []),
       };
     });
-    const shown = withHiddenEntries(inFile);
-    const origins = traceEntries(shown, history);
+    const origins = traceEntries(shown, old.filled === file.hash);
     const traced = shown.flatMap((one, at) => (origins[at] ? { ...one, ...origins[at] } : []));
 
     this.#traced.set(column, (decided) => {
+      if (decided === undefined) {
+        const seen = traced.map(({ stored, known }) => (isOfPerson(known) ? known : stored));
+        return this.#replace(old, [...seen, ...others]);
+      }
+      const number = 1 + old.cells.reduce((last, { since = 0 }) => Math.max(last, since), 0);
       const cells = traced.flatMap((one, at) =>
-        decided[at] ? rememberCell({ ...one, cell: decided[at] }, history) : [],
+        decided[at] ? rememberCell({ ...one, cell: decided[at] }, number) : [],
       );
-      // An export can have only one section of the class.
-      const seen = new Set(traced.map(({ stored }) => stored));
-      const others = old.cells.filter((cell) => !seen.has(cell));
-      const isWritten = decided.some(({ kind }) => kind === 'new');
-      const files = isWritten ? [...old.files, Math.max(0, place)] : old.files;
-      this.#replaced.add(old);
-      return { ...old, exports, files, cells: [...cells, ...others] };
+      this.#replace(old, [...cells, ...others.map(({ since: _, ...cell }) => cell)], file.hash);
     });
+    // If a late upload still has its whole grade, the platform deducts nothing.
+    const isOff =
+      file.isWorksheet ||
+      traced.some(
+        ({ isLate, origin, known }) => isLate && origin.kind === 'own' && known.own !== 0,
+      );
+    const penalty = { ...file, by: this.#deducts, isOff };
     return traced.map(({ entry, origin, stored, isLate, labs, results }) => ({
       ...entry,
       origin,
-      lineage: lineageOf(stored?.results, { labs, results }),
-      ...(isLate && { penalty: { ...rule, ...file } }),
+      lineage: lineageOf(stored.results, { labs, results }),
+      ...(isLate && { penalty }),
     }));
   }
 
   /**
-   * Returns the term's columns after an import is written.
+   * Stores the traced columns.
    *
-   * @param cellsOf - Returns the final cells of a traced column, in the order of its rows.
+   * @param decidedIn - For an import: returns the final cells of a column, in the order of its rows.
    */
-  remember(cellsOf: (column: BookColumn) => readonly BookCell[]): StoredColumn[] {
-    const columns = [...this.#traced].map(([column, store]) => store(cellsOf(column)));
-    return [...this.#stored.filter((old) => !this.#replaced.has(old)), ...columns];
+  remember(decidedIn?: (column: BookColumn) => readonly BookCell[]): void {
+    for (const [column, store] of this.#traced) store(decidedIn?.(column));
   }
 
   /**
-   * Returns a student's entry for a command without an export: the newest one that the term has seen, in an export or in
-   * the worksheet of a grading. An entry of the kit counts as empty, because the next import updates it.
+   * Returns a student's entry for a command without an export: the last one that the term has seen. An entry of the kit
+   * counts as empty, because the next import updates it.
    */
   lastEntry(account: Account, column: BookColumn): CellEntry {
-    const labs = labsIn(account, column);
     const required = `${this.#requiredLabs(column)}`;
     const old = this.#stored.findLast((one) => `${one.labs}` === required);
-    const stored = old && this.#indexOf(old)(account.person);
-    // A worksheet has the grade of the whole column only if its assignment has all the column's labs.
-    const listed = labs
-      .map(({ listedEntry }) => listedEntry)
-      .find((one) => one && this.#requiredLabs(column).every((lab) => one.labs.includes(lab)));
-    const seenAt = old?.exports[stored?.export ?? -1]?.saved ?? '';
-    const text = listed && listed.saved > seenAt ? plainEntry(listed) : (stored?.entry ?? '');
-    const grades = [stored?.own, ...(stored?.written ?? []).map(({ grade }) => grade)];
-    const isGivenToKit = text === stored?.entry && (stored.own !== undefined || stored.isReplaced);
-    const isFromKit = isGivenToKit || grades.some((grade) => `${grade}` === text);
-    const isLate = labs.some(({ isMarkedLate }) => isMarkedLate);
+    const stored = old && this.#indexOf(old)(personIn(account, column));
+    const isLate = labsIn(account, column).some(({ isMarkedLate }) => isMarkedLate);
+    const penalty = { by: this.#deducts, platform: '', isWorksheet: false, isOff: true };
     return {
-      text: isFromKit ? '' : text,
+      text: stored && isOfPerson(stored) ? stored.entry : '',
       mark: '.',
       origin: { kind: 'other', grade: stored?.grade },
-      ...(isLate && { penalty: { ...this.#penaltyIn(column), platform: '', isWorksheet: false } }),
+      ...(isLate && { penalty }),
     };
   }
 
-  #indexOf(column: StoredColumn): ReturnType<typeof indexCells> {
+  #replace(old: StoredColumn, cells: StoredCell[], filled = old.filled): void {
+    const { cells: _, ...column } = old;
+    const changed = { ...column, ...(filled !== undefined && { filled }), cells };
+    this.#stored = [...this.#stored.filter((one) => one !== old), changed];
+  }
+
+  #indexOf(column: StoredColumn): CellFinder {
     const index = this.#indexes.get(column) ?? indexCells(column.cells);
     this.#indexes.set(column, index);
     return index;
   }
 
+  /** The labs of a column, without its extra credit unless it has no others. */
   #requiredLabs({ labs }: BookColumn): string[] {
-    return labs.filter((lab) => !this.#extraCredit.includes(lab)).sort();
+    const required = labs.filter((lab) => !this.#extraCredit.includes(lab));
+    return (required.length > 0 ? required : labs).toSorted();
   }
 
   /** Moodle's exports have no ids, and its worksheets no titles. Such a column is known by its labs. */
@@ -178,29 +200,17 @@ export class TermCells {
       const isSameTitle = old.title === null || title === null || old.title === title;
       return id !== null || (isSameTitle && `${old.labs}` === `${labs}`);
     };
-    const empty = { platform, id, title, labs, exports: [], files: [], cells: [] };
-    return this.#stored.find(isSame) ?? empty;
-  }
-
-  #penaltyIn({ points }: BookColumn): PenaltyRule {
-    const { by = 'kit', percentPerDay = 0, daysMax = 0 } = this.#policy ?? { by: 'nobody' };
-    return { by, points: points ?? 0, percentPerDay, daysMax };
+    return this.#stored.find(isSame) ?? { platform, id, title, labs, cells: [] };
   }
 }
 
-/**
- * Returns the exports of a column with this one, and its place among them. A file that was saved before the newest one
- * is not added. It shares the place of the export before it, which is -1 if there is none.
- */
-function placeExport(
-  known: StoredColumn['exports'],
-  file: FilledFile['identity'],
-): { readonly exports: StoredColumn['exports']; readonly place: number } {
-  const same = known.findIndex(({ hash, saved }) => hash === file.hash && saved === file.saved);
-  if (same !== -1) return { exports: known, place: same };
-  const before = known.findLastIndex(({ saved }) => saved <= file.saved);
-  if (before < known.length - 1) return { exports: known, place: before };
-  return { exports: [...known, file], place: known.length };
+const WORKSHEET: FilledFile = { platform: 'moodle', isWorksheet: true, hash: '' };
+
+/** Returns the ids of a student, with the participant number in the assignment of a column. A worksheet may have no other. */
+function personIn(account: Account | undefined, column: BookColumn): Person {
+  const { moodle: _, ...ids } = account?.person ?? {};
+  const [moodle] = labsIn(account, column).flatMap(({ work }) => work?.person.moodle ?? []);
+  return { ...ids, ...(moodle && { moodle }) };
 }
 
 function gradingsOf(labs: readonly LabAccount[]) {

@@ -29,7 +29,7 @@ export interface TermList {
 }
 
 /** A row about a student. Its `submitted` is `null` if the time may be that of another upload than the graded one. */
-export interface ListedUpload extends TimeRow {
+export interface ListedUpload extends TimeRow, Pick<StoredRow, 'missingAt' | 'otherDues'> {
   readonly list: StoredList;
   /** The file and the line. */
   readonly source: string;
@@ -200,7 +200,7 @@ function indexRows(
     // A row for the whole group comes before those of single partners. Only a partner's time is shared.
     const shared = ofGroup(submission).filter(({ upload }) => hasTime(upload));
     const forGroup = shared.filter(({ owners }) => owners.length > 1).map(({ upload }) => upload);
-    const ofPartners = shared.map(({ upload }) => ({
+    const ofPartners = shared.map(({ upload: { otherDues: _, ...upload } }) => ({
       ...upload,
       dues: [],
       lateBy: undefined,

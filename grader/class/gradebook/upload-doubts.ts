@@ -22,7 +22,7 @@ export function doubtAboutUpload(
   if (match === 'partial') {
     return {
       cause: 'The name of the upload matches the student only in part.',
-      remedy: `If it is theirs, rename it to their login, and otherwise remove it. Then run ${regradeCommand(grading.path, '--whole-class')}`,
+      remedy: `If it is theirs, rename it to their login, and otherwise remove it. Then run ${regradeCommand(grading, '--whole-class')}`,
       detail: id,
     };
   }
@@ -30,7 +30,7 @@ export function doubtAboutUpload(
   if (unreadable === null || earned > 0) return null;
   return {
     cause: 'The grader could not read the upload.',
-    remedy: `Repair it, or ask for a new one. Then run ${regradeCommand(grading.path)}`,
+    remedy: `Repair it, or ask for a new one. Then run ${regradeCommand(grading)}`,
     detail: unreadable,
   };
 }
@@ -63,19 +63,13 @@ export function mayLackStudents({ isWhole, ungraded }: GradedClass): boolean {
   return !isWhole || ungraded.some(({ people }) => people.length === 0);
 }
 
-export function ungradedUpload({ path }: GradedClass, detail: string): Doubt {
+export function ungradedUpload(grading: GradedClass, detail: string): Doubt {
   return {
     cause: 'The platform has an upload that was not graded.',
-    remedy: `Download the submissions again, and run ${regradeCommand(path)}`,
+    remedy: `Download the submissions again, and run ${regradeCommand(grading)}`,
     detail,
   };
 }
-
-const REOPENED: Doubt = {
-  cause: "Moodle has opened another attempt, and its download has only the student's latest one.",
-  remedy:
-    "Look for an earlier attempt on the student's grading page. Grade it in a folder with their name, or set their points with a correction.",
-};
 
 export type AbsenceCheck = (
   student: Student,
@@ -115,7 +109,6 @@ export function absenceCheck(
     const unseen = stated.find(({ submitted }) => submitted !== null);
     if (unseen !== undefined)
       return ungradedUpload(grading, `${unseen.submitted} (${unseen.source})`);
-    if (listed?.isReopened || rows.some(({ isReopened }) => isReopened)) return REOPENED;
 
     // A namesake's upload may be this student's. But if one grading has both of them, they are two people.
     const sharesGrading = (other: Student): boolean =>
@@ -127,7 +120,7 @@ export function absenceCheck(
     if (ofNamesake === undefined) return null;
     return {
       cause: 'An upload has the name of the student, but several students do.',
-      remedy: `Regrade each lab with a class list that has ids: ${regradeCommand(grading.path)}`,
+      remedy: `Regrade each lab with a class list that has ids: ${regradeCommand(grading)}`,
       detail: ofNamesake.submission.id,
     };
   };
@@ -165,17 +158,17 @@ const CONTESTS: Readonly<Record<Contest['kind'], Doubt>> = {
   },
 };
 
-function contestedUpload({ path }: GradedClass, { kind, upload }: Contest): Doubt {
+function contestedUpload(grading: GradedClass, { kind, upload }: Contest): Doubt {
   const { cause, remedy } = CONTESTS[kind];
-  return { cause, remedy: `${remedy} ${regradeCommand(path, '--whole-class')}`, detail: upload };
+  return { cause, remedy: `${remedy} ${regradeCommand(grading, '--whole-class')}`, detail: upload };
 }
 
 /** The doubt about all students without an upload. It is the same for each of them. */
-function unclaimedUploads({ path }: GradedClass, uploads: readonly StoredSubmission[]): Doubt {
+function unclaimedUploads(grading: GradedClass, uploads: readonly StoredSubmission[]): Doubt {
   const names = uploads.slice(0, SHOWN_MAX).map(({ id }) => shownName(id));
   if (uploads.length > SHOWN_MAX) names.push(`${uploads.length - SHOWN_MAX} more`);
   return {
     cause: `These students have no upload, but the owners of these uploads are not all known: ${names.join(', ')}.`,
-    remedy: `Add the owners or their groups to the class list, or rename or remove each upload. Then run ${regradeCommand(path, '--whole-class')}`,
+    remedy: `Add the owners or their groups to the class list, or rename or remove each upload. Then run ${regradeCommand(grading, '--whole-class')}`,
   };
 }

@@ -1,15 +1,28 @@
 /** Reads what Moodle's grading worksheet says besides the times: the grades, their maximum, the workflow and who is late. */
+import { type DelayUnit, delaySpans, unitIn } from './delay.ts';
 import type { ListLayout } from './layout.ts';
 import type { TableRow } from './table.ts';
-import { findWorksheet, maximumOf, type Worksheet } from './worksheet.ts';
+import { findWorksheet, isLocked, maximumOf, type Worksheet } from './worksheet.ts';
 
 export interface WorksheetFacts {
   readonly maximum: readonly number[] | undefined;
   readonly hasWorkflow: boolean;
-  /** Returns the entry of a row; empty without one. */
+  /** Returns the entry of a row; empty without one, and if Moodle's gradebook overrides it. */
   gradeOf(row: TableRow): string;
-  /** See `lateBy` in `TimeRow`. */
-  lateBy(row: TableRow): readonly number[] | undefined;
+  /** For a row with an upload. */
+  latenessOf(row: TableRow): Lateness;
+  /** For a row without one. See `overdue` in `TimeRow`. */
+  overdueOf(row: TableRow): number | undefined;
+}
+
+export interface Lateness {
+  /**
+   * The numbers in a status of Moodle such as `1 day 9 hours late`. Empty if the status calls the upload on time, and
+   * absent if it says neither.
+   */
+  readonly lateBy?: readonly number[] | undefined;
+  /** The unit of the first of these numbers, if the kit knows its language. */
+  readonly lateUnit?: DelayUnit | undefined;
 }
 
 /** @param statusOf - Returns the cells of a row that can have its status. */
@@ -26,13 +39,26 @@ export function worksheetFacts(
   return {
     maximum: sheet ? maximumOf(sheet).values : undefined,
     hasWorkflow: sheet !== null && hasWorkflow(sheet),
-    gradeOf: ({ cells }) => (cells[sheet?.grade ?? -1] ?? '').replace(/^-$/, ''),
-    lateBy(row) {
+    gradeOf: (row) =>
+      sheet === null || isLocked(row, sheet)
+        ? ''
+        : (row.cells[sheet.grade] ?? '').replace(/^-$/, ''),
+    latenessOf(row) {
       const delay = remarksOf(row).find(isDelay);
-      if (delay === undefined) return statesDelays ? [] : undefined;
-      return /\bearly\b/i.test(delay) ? [] : delay.match(/\d+/g)?.map(Number);
+      if (delay === undefined) return statesDelays ? { lateBy: [] } : {};
+      if (/\bearly\b/i.test(delay)) return { lateBy: [] };
+      return { lateBy: numbersOf(delay), lateUnit: unitIn(delay) };
+    },
+    overdueOf(row) {
+      const delay = remarksOf(row).find(isDelay) ?? '';
+      const unit = unitIn(delay);
+      return unit && delaySpans(numbersOf(delay), unit)[0]?.from;
     },
   };
+}
+
+function numbersOf(delay: string): readonly number[] {
+  return delay.match(/\d+/g)?.map(Number) ?? [];
 }
 
 /** True for a remark such as `1 day 9 hours late`, in any language. The date of an extension has a year. */

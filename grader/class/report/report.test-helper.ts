@@ -13,5 +13,6 @@ export const manifest: Manifest = {
   shard: null,
   regrade: null,
   courseFile: null,
+  term: null,
   replaces: [],
 };

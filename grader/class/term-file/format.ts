@@ -1,17 +1,15 @@
 /**
- * The format of `term.json`, in which a term keeps the facts that its commands have read. It lies beside the course file.
+ * The format of `term.json`, in which a term keeps the facts that its commands have read.
  *
  * Each fact about a student has a line of its own, so that the instructor can read it, and delete it.
  */
+import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { isRecord } from '../../base/objects.ts';
-import { JsonError, readJson } from '../../base/saved-json.ts';
-import { requireShape } from '../../base/shape-issue.ts';
-import { visible } from '../../base/text/visible.ts';
-import { ClassError } from '../class-error.ts';
+import { DELAY_UNITS } from '../lists/delay.ts';
 import { COUNT, PERSON } from '../stored-shapes.ts';
 
-const VERSION = 1;
+/** The version that the kit writes. `upgrade/term-facts.ts` reads version 1. */
+export const TERM_VERSION = 2;
 
 const optional = v.exactOptional;
 const text = v.string();
@@ -19,8 +17,7 @@ const texts = v.array(text);
 const number = v.number();
 const flag = v.boolean();
 
-/** The time at which a file was saved, or a folder was unpacked. */
-const time = v.string();
+const time = v.pipe(text, v.isoTimestamp());
 
 /** A graded upload: the hash of its code and, on Canvas, the name of its file and its late mark. */
 const UPLOAD = v.strictObject({ code: text, file: optional(text), isLate: optional(flag) });
@@ -34,7 +31,12 @@ const ROW = v.strictObject({
   isDraft: optional(flag),
   isReopened: optional(flag),
   lateBy: optional(v.array(number)),
+  lateUnit: optional(v.picklist(DELAY_UNITS)),
   grade: optional(text),
+  /** A time at which the student still had no upload, as a worksheet has proven. */
+  missingAt: optional(time),
+  /** The student's due dates in the version that this list has `displaced`, if they differ. `''` is an unknown one. */
+  otherDues: optional(texts),
   /** The student's graded upload when `class gradebook` last read this row. `null` if there was none. */
   readWith: optional(v.nullable(UPLOAD)),
   /** The upload that this time belongs to. */
@@ -42,13 +44,16 @@ const ROW = v.strictObject({
 });
 
 /** The part of a list that is about one assignment. */
-const LIST = v.strictObject({
+export const LIST = v.strictObject({
   file: text,
   /** Moodle's grading worksheet, Canvas's report of late work, or any other table. */
   kind: v.picklist(['worksheet', 'report', 'table']),
-  saved: time,
   /** A hash of the rows as they were read. A newer list removes those that it replaces. */
   hash: text,
+  /** Set if the list may be an old download: the hash of the version before it. */
+  displaced: optional(text),
+  /** The longest `overdue` of its rows. It grows with each download, even if the hash stays. */
+  overdue: optional(number),
   labs: texts,
   rows: v.array(ROW),
   /** The numbers that a worksheet's maximum grade can mean. */
@@ -58,35 +63,41 @@ const LIST = v.strictObject({
 
 const DOWNLOAD = v.strictObject({
   file: text,
-  saved: time,
+  /** The time that the instructor has stated for it. */
+  time: v.nullable(time),
   labs: texts,
-  /** The folder of its results, relative to the term. */
+  /** The hash of its results. */
   results: text,
+  /** Set if its grading has dropped the earlier uploads that it lacks. Earlier downloads then prove nothing. */
+  isWholeClass: optional(flag),
 });
 
 /** One cell of the platform's gradebook. gradebook/merge.ts explains how the fields work together. */
 const CELL = v.strictObject({
   person: PERSON,
-  /** The entry in the newest export, and the place of that export in `exports`. */
+  /** The last entry that the term has seen. */
   entry: text,
-  export: COUNT,
-  /** The time of grading that Moodle's worksheet showed. */
-  gradedAt: optional(text),
+  /** The time of grading that Moodle's worksheet showed, or the time at which it has reopened the attempt. */
+  changedAt: optional(text),
   /** The kit's grade when the cell was last without a doubt. `null` while the student could still hand in. */
   grade: optional(v.nullable(number)),
-  /** Set if `entry` is from the kit: the grade that it wrote, before any penalty of the platform. */
+  /** The kit's grade that `entry` is from. If they differ, the platform or a tutor has lowered it. */
   own: optional(number),
-  /** The student's files on Canvas, when the platform's penalty was last seen. */
-  upload: optional(text),
   /** Set if `--replace` has allowed the kit to overwrite `entry`. */
   isReplaced: optional(flag),
-  /** The grades that no export has shown yet, each with its places in `files`. */
-  written: optional(v.array(v.strictObject({ grade: number, files: v.array(COUNT) }))),
+  /** The grades that the kit has written since `entry`, in their order. */
+  written: optional(v.array(number)),
+  /** The number of the first file to import that had the last of these, if all later files have it too. */
+  since: optional(COUNT),
+  /** The student's upload when the kit wrote that grade: its files on Canvas, or its time in Moodle's worksheet. */
+  upload: optional(text),
+  /** The kit's earlier grades, and the entries that it has replaced. */
+  former: optional(texts),
   /** The hashes of the results behind the kit's grades. */
   results: optional(texts),
 });
 
-const COLUMN = v.strictObject({
+export const COLUMN = v.strictObject({
   platform: text,
   /** The platform's id for the column, if the export has one. */
   id: v.nullable(text),
@@ -94,23 +105,22 @@ const COLUMN = v.strictObject({
   title: v.nullable(text),
   /** Without extra credit. */
   labs: texts,
-  /** The exports and worksheets that were filled, in order. */
-  exports: v.array(v.strictObject({ file: text, saved: time, hash: text })),
-  /** For each import that was written: the place of its export in `exports`. */
-  files: v.array(COUNT),
+  /** The hash of the export or worksheet that the kit has filled last. */
+  filled: optional(text),
   cells: v.array(CELL),
 });
 
-const FACTS = v.strictObject({
-  version: COUNT,
+export const FACTS = v.strictObject({
+  version: v.literal(TERM_VERSION),
   downloads: v.array(DOWNLOAD),
   lists: v.array(LIST),
   columns: v.array(COLUMN),
-  /** The hashes of the newest files to import. A refusal removes such a file. */
-  imports: texts,
+  /** The hashes of the newest files that `class gradebook` has written. A refusal removes such a file. */
+  outputs: texts,
 });
 
 export type TermFacts = Readonly<v.InferOutput<typeof FACTS>>;
+export type StoredDownload = Readonly<v.InferOutput<typeof DOWNLOAD>>;
 export type StoredList = Readonly<v.InferOutput<typeof LIST>>;
 export type StoredRow = Readonly<v.InferOutput<typeof ROW>>;
 export type StoredUpload = Readonly<v.InferOutput<typeof UPLOAD>>;
@@ -118,28 +128,16 @@ export type StoredColumn = Readonly<v.InferOutput<typeof COLUMN>>;
 export type StoredCell = Readonly<v.InferOutput<typeof CELL>>;
 
 export const NO_FACTS: TermFacts = {
-  version: VERSION,
+  version: TERM_VERSION,
   downloads: [],
   lists: [],
   columns: [],
-  imports: [],
+  outputs: [],
 };
 
-/** @throws ClassError if the content is damaged, or is from a newer kit. */
-export function parseTermFacts(content: Uint8Array, file: string): TermFacts {
-  const refuse = (problem: string): ClassError =>
-    new ClassError(
-      `${file} is damaged (${visible(problem)}); correct or restore it. Without the file, the kit asks again for the lists of times, and about each entry in the gradebook`,
-    );
-  let document: unknown;
-  try {
-    document = readJson(content);
-  } catch (error) {
-    throw error instanceof JsonError ? refuse(error.message) : error;
-  }
-  if (isRecord(document) && Number(document['version']) > VERSION)
-    throw new ClassError(`${file} is from a newer version of the kit; update the kit`);
-  return requireShape(FACTS, document, refuse);
+/** A hash that tells apart the files of one term. */
+export function shortHash(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex').slice(0, 16);
 }
 
 export function formatTermFacts(facts: TermFacts): string {
@@ -147,7 +145,7 @@ export function formatTermFacts(facts: TermFacts): string {
 }
 
 /** The lists whose elements each get a line. */
-const SECTIONS = new Set(['downloads', 'lists', 'rows', 'columns', 'exports', 'cells']);
+const SECTIONS = new Set(['downloads', 'lists', 'rows', 'columns', 'cells']);
 
 /** Writes JSON. An object has one line, unless it contains a section. */
 function formatValue(value: object, indent: string): string {

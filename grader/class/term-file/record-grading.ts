@@ -1,58 +1,90 @@
 /** Stores the facts that a grading has read, and that its results do not have. */
-import { lstatSync, readdirSync, statSync } from 'node:fs';
-import { basename, join, relative, resolve, sep } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { type Course, extraCreditOf } from '../../grade/course/course.ts';
+import { ResultsDirectory } from '../directory.ts';
+import { parseDueDate } from '../gradebook/late/due-dates.ts';
+import { worksheetTime } from '../gradebook/late/platform-due.ts';
+import { TermCells } from '../gradebook/term-cells.ts';
 import type { TimeList } from '../lists/time-list.ts';
+import { termHashOf } from '../term.ts';
+import type { StoredDownload, TermFacts } from './format.ts';
 import { storedListOf, withLists } from './lists.ts';
-import { canKeepFacts, changingTerm, savedAt } from './store.ts';
+import { ownTerm } from './store.ts';
 
 export interface GradedDownload {
   /** The folder of the results that have the grades of this download. */
   readonly results: string;
-  readonly labs: readonly string[];
   /** The archive or folder of the submissions. */
   readonly download: string;
-  /** True if it has only some uploads, or old ones. It then shows nothing about the missing students. */
-  readonly isPartial?: boolean;
+  /** The time that the instructor has stated for it, in milliseconds. */
+  readonly time?: number | undefined;
+  readonly isWholeClass?: boolean | undefined;
   /** The class list, if it is Moodle's grading worksheet. */
   readonly worksheet?: TimeList | undefined;
 }
 
 /**
- * Records the time of a download, and the facts of its worksheet. A download without any change counts too: it shows
- * that the missing students have still not handed in.
- *
- * @param term - The folder of the course file.
+ * Records a download, and the facts of its worksheet. A download without any change counts too: it shows that the missing
+ * students have still not handed in.
  */
 export async function recordGrading(
   term: string,
-  { results, labs, download, isPartial, worksheet }: GradedDownload,
+  { worksheet, ...graded }: GradedDownload,
+  course: Course | undefined,
 ): Promise<void> {
-  if (!canKeepFacts(term)) return;
-  const graded = {
+  const download = await storedDownload(graded);
+  const { labs } = download;
+  const due = course?.labs.find(({ id }) => labs.includes(id))?.due;
+  const time = worksheet && due ? worksheetTime(worksheet.rows, parseDueDate(due)) : undefined;
+  const lists = worksheet ? [storedListOf(worksheet, { rows: worksheet.rows, labs, time })] : [];
+  using owned = await ownTerm(term);
+  const { facts } = owned;
+  const extraCredit = extraCreditOf(course);
+  const cells = new TermCells(facts.columns, { policy: null, extraCredit });
+  for (const list of lists) cells.see(list);
+  const downloads = withDownload(facts, download);
+  owned.save({ ...facts, downloads, lists: withLists(facts.lists, lists), columns: cells.columns });
+}
+
+export async function storedDownload({
+  results,
+  download,
+  time,
+  isWholeClass,
+}: GradedDownload): Promise<StoredDownload> {
+  const directory = await ResultsDirectory.open(results);
+  return {
     file: basename(resolve(download)),
-    saved: downloadedAt(download),
-    labs: [...labs],
-    results: pathInTerm(term, results),
+    time: time === undefined ? null : new Date(time).toISOString(),
+    labs: directory.manifest.labs.map(({ id }) => id),
+    results: await termHashOf(directory),
+    ...(isWholeClass && { isWholeClass }),
   };
-  const lists = worksheet
-    ? [storedListOf(worksheet, { rows: worksheet.rows, labs }, savedAt(worksheet.file))]
-    : [];
-  await changingTerm(term, (facts, save) => {
-    const others = facts.downloads.filter((one) => JSON.stringify(one) !== JSON.stringify(graded));
-    const downloads = isPartial ? facts.downloads : [...others, graded];
-    save({ ...facts, downloads, lists: withLists(facts.lists, lists) });
-  });
 }
 
-/** For a folder, returns the time at which most of its entries were unpacked. A repair changes only a few. */
-function downloadedAt(path: string): string {
-  if (!statSync(path).isDirectory()) return savedAt(path);
-  const times = readdirSync(path).map((name) => lstatSync(join(path, name)).ctimeMs);
-  const median = times.sort((one, other) => one - other)[Math.floor((times.length - 1) / 2)];
-  return new Date(Math.min(median ?? Infinity, Date.now())).toISOString();
+/** A second time for the same file and results corrects the first. */
+function withDownload({ downloads }: TermFacts, download: StoredDownload): StoredDownload[] {
+  const same = downloads.find(
+    ({ file, results }) => file === download.file && results === download.results,
+  );
+  const time = download.time ?? same?.time ?? null;
+  return [...downloads.filter((one) => one !== same), { ...same, ...download, time }];
 }
 
-/** A path with `/` on every system, so that the term can move. */
-export function pathInTerm(term: string, path: string): string {
-  return relative(term, path).replaceAll(sep, '/');
+/**
+ * Returns the latest time that the instructor has stated for a download behind some results, in milliseconds.
+ *
+ * @param hashes - The hashes of the results and of those that they replace, the newest first.
+ */
+export function statedTime(
+  { downloads }: TermFacts,
+  hashes: readonly string[],
+): number | undefined {
+  const times: number[] = [];
+  for (const hash of hashes) {
+    const own = downloads.filter(({ results }) => results === hash);
+    times.push(...own.flatMap(({ time }) => (time === null ? [] : Date.parse(time))));
+    if (own.some(({ isWholeClass }) => isWholeClass)) break;
+  }
+  return times.length === 0 ? undefined : Math.max(...times);
 }

@@ -1,10 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readTimeList } from '../lists/time-list.ts';
+import { manifest as sample } from '../report/report.test-helper.ts';
 import { recordGrading } from './record-grading.ts';
-import { changingTerm, readTermFacts } from './store.ts';
+import { ownTerm, readTermFacts } from './store.ts';
 
 const newTerm = () => mkdtempSync(join(tmpdir(), 'term-'));
 
@@ -19,14 +20,18 @@ async function gradedTerm() {
   writeFileSync(file, SHEET);
   const worksheet = readTimeList(Buffer.from(SHEET), file);
   const results = join(term, 'results-2A');
-  await recordGrading(term, { results, labs: ['2A'], download: term, worksheet });
+  mkdirSync(join(results, 'submissions'), { recursive: true });
+  const manifest = { ...sample, version: 4, labs: [{ id: '2A', scenarios: [] }] };
+  writeFileSync(join(results, 'manifest.json'), JSON.stringify(manifest));
+  await recordGrading(term, { results, download: 'first.zip', worksheet }, undefined);
   return term;
 }
 
 it('keeps the facts of a worksheet, each student in a line that can be deleted', async () => {
   const term = await gradedTerm();
-  expect(readTermFacts(term)).toMatchObject({
-    downloads: [{ results: 'results-2A', labs: ['2A'] }],
+  expect(await readTermFacts(term)).toMatchObject({
+    columns: [{ cells: [{ person: { name: 'Bob Marsh' }, entry: '0' }] }],
+    downloads: [{ file: 'first.zip', time: null, labs: ['2A'] }],
     lists: [
       {
         file: 'sheet.csv',
@@ -41,16 +46,20 @@ it('keeps the facts of a worksheet, each student in a line that can be deleted',
   });
   const file = join(term, 'term.json');
   writeFileSync(file, readFileSync(file, 'utf8').replace(/.*Bob Marsh.*\n/, ''));
-  expect(readTermFacts(term).lists[0]?.rows).toMatchObject([{ person: { name: 'Ada Quill' } }]);
+  expect((await readTermFacts(term)).lists[0]?.rows).toMatchObject([
+    { person: { name: 'Ada Quill' } },
+  ]);
 });
 
 it('loses no change of commands that run at once, and tells git to ignore the file', async () => {
   const term = newTerm();
   writeFileSync(join(term, '.gitignore'), '*.zip');
-  const add = (hash: string) =>
-    changingTerm(term, (facts, save) => save({ ...facts, imports: [...facts.imports, hash] }));
+  const add = async (hash: string) => {
+    using owned = await ownTerm(term);
+    owned.save({ ...owned.facts, outputs: [...owned.facts.outputs, hash] });
+  };
   await Promise.all(['a', 'b', 'c'].map(add));
-  expect(readTermFacts(term).imports.toSorted()).toEqual(['a', 'b', 'c']);
+  expect((await readTermFacts(term)).outputs.toSorted()).toEqual(['a', 'b', 'c']);
   expect(readFileSync(join(term, '.gitignore'), 'utf8')).toBe(
     '*.zip\n/term.json\n.raft-lab-draft-*\n',
   );
@@ -58,13 +67,12 @@ it('loses no change of commands that run at once, and tells git to ignore the fi
 });
 
 it.each([
-  ['{"version": 2}', /newer version of the kit/],
+  ['{"version": 3}', /newer version of the kit/],
   ['{"version": 1, "lists": [', /is damaged \(line 1/],
   ['{"version": 1}', /is damaged \(it has no field `downloads`/],
 ])('refuses %s, and leaves it as it is', async (content, message) => {
   const term = newTerm();
   writeFileSync(join(term, 'term.json'), content);
-  const download = { results: term, labs: ['2A'], download: term };
-  await expect(recordGrading(term, download)).rejects.toThrow(message);
+  await expect(ownTerm(term)).rejects.toThrow(message);
   expect(readFileSync(join(term, 'term.json'), 'utf8')).toBe(content);
 });

@@ -1,50 +1,66 @@
 /** Reads and changes `term.json`. One command at a time changes it, and others see it whole or not at all. */
-import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { FolderBusy, type FolderLock, lockFolder } from '../../base/folder-lock.ts';
-import { DRAFT_PREFIX } from '../../output/draft.ts';
-import { OutputFile, writeKitFile } from '../../output/file.ts';
-import { ClassError } from '../class-error.ts';
+import { isRecord } from '../../base/objects.ts';
+import { JsonError, readJson } from '../../base/saved-json.ts';
+import { requireShape } from '../../base/shape-issue.ts';
+import { visible } from '../../base/text/visible.ts';
+import { OutputFile } from '../../output/file.ts';
+import { ignoreInTerm, TERM_FILE } from '../../output/term-files.ts';
+import { ClassError, throwIfDiskIsFull } from '../class-error.ts';
 import { shownName } from '../intake/unreadable.ts';
-import { formatTermFacts, NO_FACTS, parseTermFacts, type TermFacts } from './format.ts';
-
-export const TERM_FILE = 'term.json';
-
-/** @param term - The folder of the course file. */
-export function readTermFacts(term: string): TermFacts {
-  const file = join(term, TERM_FILE);
-  return existsSync(file) ? parseTermFacts(readFileSync(file), file) : NO_FACTS;
-}
-
-/** False for a folder that the user can only read, and that has no facts yet. Commands work there without any. */
-export function canKeepFacts(term: string): boolean {
-  try {
-    accessSync(term, constants.W_OK);
-    return true;
-  } catch {
-    return existsSync(join(term, TERM_FILE));
-  }
-}
+import { upgradeTermFacts } from '../upgrade/term-facts.ts';
+import { FACTS, formatTermFacts, NO_FACTS, TERM_VERSION, type TermFacts } from './format.ts';
 
 /**
- * Owns a term while the work runs. The work gets the facts, and a function that replaces them.
- *
- * @throws ClassError if the file is damaged, or if another command keeps the term for too long.
+ * @param term - The folder of the file.
+ * @throws ClassError if the file is damaged, or is from a newer kit.
  */
-export async function changingTerm<Result>(
-  term: string,
-  work: (facts: TermFacts, save: (facts: TermFacts) => void) => Result | Promise<Result>,
-): Promise<Result> {
-  using lock = await waitForLock(term);
-  return await work(readTermFacts(term), (facts) => {
-    if (!lock.isHeld())
-      throw new ClassError(`another command has taken over ${term}; run this one again`);
-    ignoreInGit(term);
-    const options = { inputs: [], isOwn: () => true };
-    new OutputFile(join(term, TERM_FILE), options).write(formatTermFacts(facts));
-  });
+export async function readTermFacts(term: string): Promise<TermFacts> {
+  const file = join(term, TERM_FILE);
+  if (!existsSync(file)) return NO_FACTS;
+  const refuse = (problem: string): ClassError =>
+    new ClassError(
+      `${file} is damaged (${visible(problem)}); correct or restore it. If you cannot, delete it, and repeat the command for the next step`,
+    );
+  let document: unknown;
+  try {
+    document = readJson(readFileSync(file));
+  } catch (error) {
+    throw error instanceof JsonError ? refuse(error.message) : error;
+  }
+  const version = isRecord(document) ? Number(document['version']) : NaN;
+  if (version > TERM_VERSION)
+    throw new ClassError(`${file} is from a newer version of the kit; update the kit`);
+  if (version < TERM_VERSION) return upgradeTermFacts(document, term, refuse);
+  return requireShape(FACTS, document, refuse);
+}
+
+/** A term that one command owns, until it disposes of it. */
+export interface OwnedTerm extends Disposable {
+  readonly facts: TermFacts;
+  save(facts: TermFacts): void;
+}
+
+/** @throws ClassError if the file is damaged, or if another command keeps the term for too long. */
+export async function ownTerm(term: string): Promise<OwnedTerm> {
+  using stack = new DisposableStack();
+  const lock = stack.use(await waitForLock(term));
+  const facts = await readTermFacts(term);
+  const owned = stack.move();
+  return {
+    facts,
+    save(changed) {
+      if (!lock.isHeld())
+        throw new ClassError(`another command has taken over ${term}; run this one again`);
+      const file = join(term, TERM_FILE);
+      ignoreInTerm(file, term);
+      new OutputFile(file, { inputs: [], isOwn: () => true }).write(formatTermFacts(changed));
+    },
+    [Symbol.dispose]: () => owned.dispose(),
+  };
 }
 
 /** The shards of a class end at the same time, so a command waits for about two minutes. */
@@ -58,6 +74,7 @@ async function waitForLock(term: string): Promise<FolderLock> {
       return await lockFolder(term);
     } catch (error) {
       if (!(error instanceof FolderBusy)) {
+        throwIfDiskIsFull(error);
         const { code } = error as NodeJS.ErrnoException;
         throw new ClassError(`cannot change ${file} (${code}); make its folder writable`);
       }
@@ -69,29 +86,4 @@ async function waitForLock(term: string): Promise<FolderLock> {
       await wait(LOCK_PAUSE_MS);
     }
   }
-}
-
-/** The files with names and grades: this one, and the draft of an import that a killed command has left. */
-const GIT_RULES = [`/${TERM_FILE}`, `${DRAFT_PREFIX}*`];
-
-/** Adds the missing rules to the term's `.gitignore`. */
-function ignoreInGit(term: string): void {
-  const file = join(term, '.gitignore');
-  const old = existsSync(file) ? readFileSync(file) : Buffer.alloc(0);
-  const lines = old.toString().split(/\r?\n/);
-  const missing = GIT_RULES.filter((rule) => !lines.includes(rule));
-  if (missing.length === 0) return;
-  const lineEnd = lines.at(-1) === '' ? '' : '\n';
-  writeKitFile(file, Buffer.concat([old, Buffer.from(`${lineEnd}${missing.join('\n')}\n`)]));
-}
-
-/** A hash that tells apart the files of one term. */
-export function shortHash(content: string | Uint8Array): string {
-  return createHash('sha256').update(content).digest('hex').slice(0, 16);
-}
-
-/** Returns the time at which a file was saved. A pipe gives the present. */
-export function savedAt(path: string): string {
-  const stats = statSync(path);
-  return new Date(Math.min(stats.isFile() ? stats.mtimeMs : Infinity, Date.now())).toISOString();
 }

@@ -1,4 +1,5 @@
 /** Reads the `manifest.json` of any release as today's manifest. */
+import { posix } from 'node:path';
 import * as v from 'valibot';
 import { isRecord } from '../../base/objects.ts';
 import { type FileContent, JsonError, readJson } from '../../base/saved-json.ts';
@@ -6,10 +7,25 @@ import { ClassError } from '../class-error.ts';
 import { MANIFEST_SHAPE, MANIFEST_VERSION, type Manifest } from '../manifest.ts';
 import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
 
-const CHAIN: UpgradeChain<{ readonly version: number }> = [
+interface OldManifest {
+  readonly version: number;
+  readonly kit?: unknown;
+  readonly courseFile?: unknown;
+}
+
+const CHAIN: UpgradeChain<OldManifest> = [
   unchanged, // Version 2 adds `course` and `privateHash`.
   (manifest) => ({ courseFile: null, replaces: [], ...manifest }), // Version 3 adds the links within a term.
+  withTerm,
 ];
+
+/** Version 4 names the folder of `term.json`. Release 0.17.0 kept that beside a course file, and earlier ones had none. */
+function withTerm(manifest: OldManifest): OldManifest {
+  const { kit, courseFile } = manifest;
+  const hasFacts = kit === '0.17.0' && typeof courseFile === 'string';
+  const added = hasFacts ? { term: posix.dirname(courseFile) } : { term: null, isFinal: true };
+  return { ...manifest, ...added };
+}
 
 /** @param file - The path for the error message. */
 export function readManifest(content: FileContent, file: string): Manifest {

@@ -20,6 +20,7 @@ export function upgradeResults(stored: OldResults, kit: string | undefined): Gra
     unchanged, // Version 6 adds the deduction for harmless rules.
     (results) => ({ ...results, labs: results.labs.map((lab) => completeLab(lab, origin)) }),
     withFactsOfRuns, // Version 8 has fields for the remaining facts that were only in sentences.
+    unchanged, // Version 9 adds `trusted`.
   ];
   return upgrade(stored, chain) as Grade;
 }

@@ -1,4 +1,4 @@
-/** The shape of a results file of the versions 1 to 7, as a type and as a schema. Both say how it differs from today's. */
+/** The shape of a results file of the versions 1 to 8, as a type and as a schema. Both say how it differs from today's. */
 import type { Rule } from '../../checkers/property.ts';
 import type { Grade, LabBase, LabGrade, ScenarioGrade, StoredNote } from '../../run/points.ts';
 import schema from '../../run/report/results.schema.json' with { type: 'json' };
@@ -41,8 +41,8 @@ export interface OldRun extends RunVerdict {
 
 /** Returns the schema of {@link OldResults} of one version. */
 export function oldResultsSchema(version: number): object {
-  // Version 8 only adds optional fields.
-  if (version === 7) return changed(schema, { version: { const: version } });
+  // Versions 8 and 9 only add optional fields.
+  if (version >= 7) return changed(schema, { version: { const: version } });
   const { lab, base, scenario, run } = schema.$defs;
   const as070 = { $ref: '#/$defs/note' };
   const forfeit = {

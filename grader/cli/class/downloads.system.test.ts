@@ -59,10 +59,11 @@ it('on Canvas, a repair and a newer upload outlast older downloads', async () =>
   const first = { 'ada_1_901_raft.ts': 'first', 'eli_LATE_2_902_raft.ts': 'typo' };
   await grade(0, first);
   expect(await grade(0, first)).toContain('Nothing has changed');
-  await grade(0, { 'eli_LATE_2_902_raft.ts': 'repaired' });
+  const repaired = await grade(0, { 'eli_LATE_2_902_raft.ts': 'repaired' }, '--downloaded', 'now');
   expect(await graded('results-2A-2', 'eli_2')).not.toHaveProperty('previous');
   // A folder with one repair does not show who is still missing.
-  expect(readTermFacts(term).downloads.map(({ results }) => results)).not.toContain('results-2A-2');
+  expect(repaired).toContain('its time gives nobody a 0');
+  expect((await readTermFacts(term)).downloads.map(({ time }) => time)).toEqual([null, null]);
 
   // Ada hands in again, and Eli has got an extension.
   const second = { 'ada_LATE_1_903_raft.ts': 'second', 'eli_2_902_raft.ts': 'typo' };
@@ -171,6 +172,8 @@ it("a term's folder keeps its names from git, starts the kit with npx, and misse
   const copy = newTerm();
   cpSync(at('results-2A'), copy.at('results-2A'), { recursive: true });
   const next = [{ 'ada/raft.ts': 'next' }, '--scenario', '2B.1'] as const;
+  expect(await copy.grade(2, ...next)).toContain('term.json, but that file is missing');
+  cpSync(at('term.json'), copy.at('term.json'));
   expect(await copy.grade(2, ...next)).toContain('also copy its hidden folder .raft-lab');
   cpSync(at('.raft-lab'), copy.at('.raft-lab'), { recursive: true });
   await copy.grade(0, ...next);

@@ -18,6 +18,7 @@ import {
 } from '../../class/term.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { readCourse } from '../../grade/course/read.ts';
+import { isSamePlace } from '../../output/places.ts';
 import { UsageError } from '../command-line.ts';
 import { courseFileIn, openCourseOfResults, refuseHandedInCode } from '../common/course.ts';
 
@@ -83,6 +84,13 @@ export async function currentResults(
     if (directory !== null && isOfTerm(directory, place, course)) found.push(directory);
   }
   return withoutReplaced(found);
+}
+
+/** True if `class grade` finds these results, and builds on them. */
+export function liesInTerm(directory: ResultsDirectory, course: AppliedCourse | null): boolean {
+  const places = course === null ? [] : placesIn(dirname(course.course.file));
+  const place = places.find(({ path }) => isSamePlace(path, directory.path));
+  return place !== undefined && isOfTerm(directory, place, course);
 }
 
 /** Opens the course of `--course`, or else the one that `find` returns. */

@@ -25,7 +25,9 @@ import { openInBrowser } from '../common/picture.ts';
 import { type Selection, selectLabs } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
+import { readDownloaded } from './downloaded.ts';
 import { currentResults } from './find-term.ts';
+import { requireFacts } from './open-term.ts';
 import { type GradingChoice, keepIfUnchanged, runGrading, UNREADABLE } from './run-grading.ts';
 import {
   courseFileFor,
@@ -65,6 +67,7 @@ interface GradingFlags extends RosterOptions, SeedFlags {
   readonly repaired?: readonly string[];
   readonly reverted?: readonly string[];
   readonly wholeClass?: boolean;
+  readonly downloaded?: string;
 }
 
 interface GradeFlags extends GradingFlags, Selection {
@@ -98,6 +101,7 @@ export async function gradeExport(folder: string, flags: GradeFlags): Promise<vo
   if (flags.check) return checkExport(folder, labs, flags);
   if (begun === null) refuseSeveralDueDates(applied?.course, labs);
   const task = { folder, applied, labs, inTerm: await currentResults(applied) };
+  await requireFacts([...(begun ? [begun] : []), ...task.inTerm], applied?.course.file);
   const choosesFolder = applied !== null && flags.out === undefined && flags.shard === undefined;
   let out = flags.out ?? USUAL_RESULTS;
   if (choosesFolder) out = await gradeInTerm({ ...task, applied }, flags);
@@ -126,13 +130,32 @@ async function checkExport(folder: string, labs: readonly Lab[], flags: GradeFla
 /** The settings that do not depend on earlier results. */
 function commonChoice(
   { folder, applied, labs, inTerm }: ClassGradingTask,
-  { traces, base, repaired, reverted, jobs = defaultJobs() }: GradingFlags,
+  { traces, base, repaired, reverted, downloaded, jobs = defaultJobs() }: GradingFlags,
 ): Pick<
   GradingChoice,
-  'folder' | 'labs' | 'traces' | 'base' | 'repaired' | 'reverted' | 'jobs' | 'otherAssignments'
+  | 'folder'
+  | 'labs'
+  | 'traces'
+  | 'base'
+  | 'repaired'
+  | 'reverted'
+  | 'jobs'
+  | 'otherAssignments'
+  | 'downloadedAt'
 > {
   const others = otherAssignments(inTerm, labs, applied?.course);
-  return { folder, labs, traces, base, repaired, reverted, jobs, otherAssignments: others };
+  const downloadedAt = readDownloaded(downloaded, labs, applied?.course);
+  return {
+    folder,
+    labs,
+    traces,
+    base,
+    repaired,
+    reverted,
+    jobs,
+    downloadedAt,
+    otherAssignments: others,
+  };
 }
 
 /** Grades into a folder without reusing any other results, and returns that folder. */
@@ -262,6 +285,7 @@ export async function regradeExport(
   requireCourse(applied, from);
   const labs = await labsOf(from, applied?.labs ?? allLabs);
   const task = { folder, applied, labs, inTerm: await currentResults(applied) };
+  await requireFacts([stored, ...task.inTerm], applied?.course.file);
   const choice: GradingChoice = {
     seedChoice: storedSeeds(flags, applied?.course, from),
     ...(await regradeChoice(from, task, flags)),

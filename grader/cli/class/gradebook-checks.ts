@@ -1,7 +1,4 @@
-/**
- * Makes each option of `class gradebook` take effect, or refuses it. These rules depend on values, and a refusal must
- * remove an earlier import. So they are no hook of option-rules.ts.
- */
+/** Makes each option of `class gradebook` take effect, or refuses it. These rules depend on values, unlike those of option-rules.ts. */
 import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
 import { type GradebookOptions, WORKSHEET } from './gradebook-options.ts';

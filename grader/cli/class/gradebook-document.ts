@@ -2,7 +2,7 @@
 import type { ResultsDirectory } from '../../class/directory.ts';
 import type { Account } from '../../class/gradebook/account.ts';
 import { canvasFeedbackZip } from '../../class/gradebook/canvas-feedback.ts';
-import { type BookColumn, type ExcessRule, labsIn } from '../../class/gradebook/cell.ts';
+import type { BookColumn, ExcessRule } from '../../class/gradebook/cell.ts';
 import type { Facts } from '../../class/gradebook/facts.ts';
 import { gradingsOf } from '../../class/gradebook/feedback.ts';
 import { writeImport } from '../../class/gradebook/fill-export.ts';
@@ -16,7 +16,7 @@ import {
   linesWithoutSheet,
 } from '../../class/gradebook/lines.ts';
 import {
-  doubtAboutOverride,
+  BYPASSED_WORKFLOW,
   refuseOtherMaximum,
   worksheetOf,
 } from '../../class/gradebook/moodle-export.ts';
@@ -24,11 +24,11 @@ import { moodleFeedbackZip } from '../../class/gradebook/moodle-feedback.ts';
 import { type NameFinder, requireNamed } from '../../class/gradebook/names.ts';
 import { accountText, stateColumns, stateOpen } from '../../class/gradebook/reasons.ts';
 import { writeTable } from '../../class/gradebook/table.ts';
-import { TermCells } from '../../class/gradebook/term-cells.ts';
+import type { TermCells } from '../../class/gradebook/term-cells.ts';
 import { shownName } from '../../class/intake/unreadable.ts';
 import { grouped } from '../../class/lists/match-rows.ts';
-import type { StoredColumn, StoredList } from '../../class/term-file/format.ts';
-import type { Course } from '../../grade/course/course.ts';
+import type { StoredList } from '../../class/term-file/format.ts';
+import { type Course, extraCreditOf } from '../../grade/course/course.ts';
 import { columnsWithoutSheet, type ReturnedLabs } from './gradebook-columns.ts';
 import { CANVAS_FEEDBACK, FEEDBACK_PLATFORMS, type GradebookOptions } from './gradebook-options.ts';
 import type { FilledSheet } from './gradebook-sheet.ts';
@@ -45,8 +45,8 @@ export interface DocumentSources {
   readonly filled: FilledSheet | null;
   /** The lists about the returned labs, oldest first. */
   readonly lists: readonly StoredList[];
-  /** The columns that the term remembers. */
-  readonly columns: readonly StoredColumn[];
+  /** The cells that the term remembers. The document adds its own. */
+  readonly memory: TermCells;
   readonly facts: Facts;
 }
 
@@ -54,29 +54,29 @@ export interface BookDocument {
   readonly document: string | Uint8Array;
   /** The students in the document, and those whom it leaves out for a doubt. */
   readonly lines: readonly BookLine[];
-  /** For an import: the columns that the term must remember. */
-  readonly columns?: StoredColumn[];
 }
 
 export async function makeDocument(
   options: GradebookOptions,
   sources: DocumentSources,
 ): Promise<BookDocument> {
-  const { accounts, choice, course, policy, filled, facts } = sources;
-  const memory = new TermCells(sources.columns, { policy, extraCredit: extraCreditOf(course) });
-  const rules = fillRules(options, sources, memory);
+  const { accounts, choice, course, policy, filled, facts, memory } = sources;
+  const rules = fillRules(options, sources);
   const decided = filled === null ? [] : linesOf(accounts, filled.sheet, { rules, facts });
   const isFeedback =
     options.student !== undefined || FEEDBACK_PLATFORMS[options.to ?? ''] !== undefined;
-  if (isFeedback || filled === null)
-    return makeText(options, sources, { isFeedback, decided, rules, memory });
+  if (isFeedback || filled === null) {
+    memory.remember();
+    return makeText(options, sources, { isFeedback, decided, rules });
+  }
 
   const { exported, assignment, sheet } = filled;
   const due = course?.labs.find(({ id }) => choice.selected.includes(id))?.due ?? null;
+  const mayReopen = course?.moodleAttempts !== 'manual';
   const { document, lines } = exported
     ? writeImport(exported, decided, facts)
     : {
-        document: assignment ? writeWorksheet(assignment, decided, { facts, due }) : '',
+        document: assignment ? writeWorksheet(assignment, decided, { facts, due, mayReopen }) : '',
         lines: decided,
       };
   stateColumns(lines, facts);
@@ -89,20 +89,15 @@ export async function makeDocument(
     );
   }
   const inSheet = lines.filter(({ row }) => row !== undefined);
-  const columns = memory.remember((column) =>
+  memory.remember((column) =>
     inSheet.flatMap(({ cells }) => cells.filter((cell) => cell.column === column)),
   );
-  return { document, lines, columns };
-}
-
-function extraCreditOf(course: Course | null): readonly string[] {
-  return course?.columns.flatMap(({ extraCredit = [] }) => extraCredit) ?? [];
+  return { document, lines };
 }
 
 function fillRules(
   { to, replace = [] }: GradebookOptions,
-  { find, choice, course, filled, lists }: DocumentSources,
-  memory: TermCells,
+  { find, choice, course, filled, lists, memory }: DocumentSources,
 ): Required<FillRules> {
   const named = (id: string, source: string) => requireNamed(find, { id, person: {} }, source);
   const keptOf = grouped(course?.keep ?? [], ({ student, place }) => named(student, place));
@@ -125,10 +120,9 @@ function fillRules(
       const sheet = worksheetOf(column, lists, extraCreditOf(course));
       if (platform !== 'moodle' || !isAssignment || sheet === undefined) return entries;
       refuseOtherMaximum(column, sheet);
-      return entries.map((entry, at) => ({
-        ...entry,
-        obstacle: doubtAboutOverride(entry, labsIn(rows[at]?.account, column), sheet),
-      }));
+      return sheet.hasWorkflow
+        ? entries.map((one) => ({ ...one, obstacle: BYPASSED_WORKFLOW }))
+        : entries;
     },
   };
 }
@@ -138,16 +132,15 @@ interface DecidedSheet {
   /** The lines of the platform's file; empty without one. */
   readonly decided: readonly BookLine[];
   readonly rules: Required<FillRules>;
-  readonly memory: TermCells;
 }
 
 /** Makes feedback or the plain table. These have a line for each account, also without a row in the platform's file. */
 async function makeText(
   { to, student, audience }: GradebookOptions,
   sources: DocumentSources,
-  { isFeedback, decided, rules, memory }: DecidedSheet,
+  { isFeedback, decided, rules }: DecidedSheet,
 ): Promise<BookDocument> {
-  const { accounts, find, choice, filled, facts } = sources;
+  const { accounts, find, choice, filled, facts, memory } = sources;
   const columns = isFeedback ? (filled?.sheet.columns ?? feedbackColumns(sources)) : [];
   const shown =
     student === undefined ? accounts : requireNamed(find, { id: student, person: {} }, '--student');

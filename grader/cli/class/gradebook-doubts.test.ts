@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { NOTHING } from '../../class/intake/open-submission.ts';
 import { type MadeUpSubmission, Term } from './term.test-helper.ts';
 
-const COURSE = `version: 1
+const COURSE = `moodleAttempts: manual
+version: 1
 labs: { 2A: { due: 2026-11-30 23:59 Europe/Berlin }, 2B: { due: 2026-12-14 23:59 Europe/Berlin } }
 late: { percentPerDay: 10, daysMax: 5 }`;
 
@@ -113,7 +114,7 @@ Points Possible,,,,,20,20
     expect((await gradebook(late, settings)).grades).toEqual({ eve: 20 });
     const { grades, text } = await gradebook(late, { ...settings, error: 'Expected ;' });
     expect(grades).toEqual({});
-    expect(text).toMatch(/a newer upload.*class regrade/s);
+    expect(text).toMatch(/a newer upload.*class grade/s);
   });
 
   it('an uncertain time needs the earlier labs if only the budget makes it harmless', async () => {
@@ -220,9 +221,9 @@ Participant 103,Cat Cole,"${status}",,20.00,"Thursday, 3 December 2026, 10:15 PM
     const broken = { error: 'raft.ts:1: Expected ;', submitted: '2026-11-30 10:00' };
     const { code, text, file } = await gradebook({}, broken, course);
     expect([code, file.includes('Cat')]).toEqual([3, false]);
-    expect(text).toMatch(/a newer upload.*class regrade/s);
+    expect(text).toMatch(/a newer upload.*class grade/s);
     const regraded = { ...broken, submitted: '2026-12-03 22:15' };
-    expect((await gradebook({}, regraded, course)).file).toContain('grading,0,20.00');
+    expect((await gradebook({}, regraded, course)).file).toContain('grading,0.00001,20.00');
   });
 
   it('the list dates an upload whose name has a time in an unknown language', async () => {

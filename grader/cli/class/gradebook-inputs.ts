@@ -5,11 +5,9 @@ import { visible } from '../../base/text/visible.ts';
 import { counted } from '../../base/text/words.ts';
 import { ClassError } from '../../class/class-error.ts';
 import { type LatePolicy, readPolicy } from '../../class/gradebook/late/late-policy.ts';
-import type { GivenList } from '../../class/gradebook/late/listed-times.ts';
 import { type Correction, readCorrections } from '../../class/lists/correction-list.ts';
 import { readTable } from '../../class/lists/table.ts';
-import { readTimeList } from '../../class/lists/time-list.ts';
-import { savedAt } from '../../class/term-file/store.ts';
+import { readTimeList, type TimeList } from '../../class/lists/time-list.ts';
 import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
 import { read } from '../common/files.ts';
@@ -58,14 +56,13 @@ export async function readAllCorrections(
 export async function readTimeLists(
   { submitted = [], worksheet, columns, dateOrder, encoding }: GradebookOptions,
   policy: LatePolicy | null,
-): Promise<readonly GivenList[]> {
+): Promise<readonly TimeList[]> {
   const lists = await readEachOnce([...submitted, worksheet], encoding);
   return lists.flatMap(({ file, bytes }) => {
     const isDescribed = submitted.length === 0 || submitted.includes(file);
     const choice = columnChoice(isDescribed ? columns : []);
     try {
-      const list = readTimeList(bytes, file, { columns: choice, dateOrder, print: tell });
-      return { ...list, saved: savedAt(file) };
+      return readTimeList(bytes, file, { columns: choice, dateOrder, print: tell });
     } catch (error) {
       // Unless the kit deducts, a worksheet can be filled although its dates are in an unknown language.
       const isOptional = (policy === null || policy.by) && !submitted.includes(file);

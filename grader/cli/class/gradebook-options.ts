@@ -69,7 +69,7 @@ export const gradebookCommand = (group: CommandUnknownOpts) =>
     .option('--submitted <csv...>', 'submission times, if the results have none')
     .option(
       '--forget <list...>',
-      'remove lists that the term has kept, by the names of their files',
+      'remove lists that the term has kept, by the names of their files; term.json if that is lost',
     )
     .addOption(
       new Option('--date-order <order>', 'order of day, month and year in these lists').choices([

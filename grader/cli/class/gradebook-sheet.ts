@@ -1,5 +1,4 @@
 /** Reads the platform's file that `class gradebook` fills: an export of the gradebook, or Moodle's worksheet. */
-import { basename } from 'node:path';
 import { type ExportSheet, readExportSheet } from '../../class/gradebook/fill-export.ts';
 import { type AssignmentSheet, asPlatformSheet } from '../../class/gradebook/fill-worksheet.ts';
 import type { PlatformSheet } from '../../class/gradebook/lines.ts';
@@ -8,8 +7,7 @@ import type { FilledFile } from '../../class/gradebook/term-cells.ts';
 import { classListOf } from '../../class/lists/class-list.ts';
 import { describeList } from '../../class/lists/description.ts';
 import { readTable } from '../../class/lists/table.ts';
-import type { StoredColumn } from '../../class/term-file/format.ts';
-import { savedAt, shortHash } from '../../class/term-file/store.ts';
+import { type StoredColumn, shortHash } from '../../class/term-file/format.ts';
 import type { Course } from '../../grade/course/course.ts';
 import { columnChoice, readList } from '../common/list-options.ts';
 import type { ReturnedLabs } from './gradebook-columns.ts';
@@ -31,7 +29,7 @@ export async function readSheet(
 ): Promise<FilledSheet | null> {
   if (assignment !== null) {
     const sheet = asPlatformSheet(assignment, choice);
-    return { sheet, assignment, platform: 'moodle', isWorksheet: true, identity: identify(sheet) };
+    return { sheet, assignment, platform: 'moodle', isWorksheet: true, hash: hashOf(sheet) };
   }
   const { export: file, columns, submitted, encoding, to } = options;
   if (file === undefined) return null;
@@ -42,13 +40,11 @@ export async function readSheet(
   for (const line of describeList(list, isExport)) tell(line);
   const sheet = readExportSheet(list, choice, FEEDBACK_PLATFORMS[to ?? ''] ?? to);
   const platform = sheet.platform.name;
-  return { sheet, exported: sheet, platform, isWorksheet: false, identity: identify(sheet) };
+  return { sheet, exported: sheet, platform, isWorksheet: false, hash: hashOf(sheet) };
 }
 
-/** Two downloads can have the same content, so the time of the file counts too. */
-function identify({ list: { layout } }: PlatformSheet): FilledFile['identity'] {
-  const hash = shortHash(JSON.stringify(layout.body.map(({ cells }) => cells)));
-  return { file: basename(layout.file), saved: savedAt(layout.file), hash };
+function hashOf({ list: { layout } }: PlatformSheet): string {
+  return shortHash(JSON.stringify(layout.body.map(({ cells }) => cells)));
 }
 
 /** Returns the course's columns. One that it names by an id gets the title from this export, or from an earlier one. */

@@ -14,7 +14,10 @@ const MONDAY = '"Monday, 30 November 2026, 10:15 PM"';
 /** Stores full points for each folder, with the records of `class grade`. */
 async function graded(folders: readonly string[], lines: readonly string[]) {
   const term = new Term();
-  term.write('course.yaml', 'version: 4\nlabs: { 2A: { due: 2026-11-30 23:59 Europe/Berlin } }');
+  term.write(
+    'course.yaml',
+    'version: 5\nlabs: { 2A: { due: 2026-11-30 23:59 Europe/Berlin } }\nmoodleAttempts: manual',
+  );
   for (const folder of folders) term.write(`up/${folder}_assignsubmission_file/raft.ts`, '');
   const text = lines.join('\n');
   const sheet = term.write('sheet.csv', text);
@@ -26,7 +29,12 @@ async function graded(folders: readonly string[], lines: readonly string[]) {
     return { ...owners, ...facts, unreadable: attempts.length === 0 ? NOTHING : null };
   });
   const results = term.results('results', ['2A'], all, 1);
-  return { term, results, all, fill: () => term.gradebook(results, '--worksheet', sheet) };
+  return {
+    term,
+    results,
+    all,
+    fill: (...more: string[]) => term.gradebook(results, '--worksheet', sheet, ...more),
+  };
 }
 
 it('the time of a grade gets a form and a zone that Moodle reads', async () => {
@@ -113,7 +121,12 @@ it.each(['Reopened - 1 day 9 hours late -  - ', 'Erneut geöffnet -  - '])(
     const empty = { submitted: null, unseen: null, isReopened: true };
     expect(all).toMatchObject([{ listed: [empty] }, { listed: [empty] }]);
     const { table, text } = await fill();
-    expect(table).toMatchObject([{ Grade: '100', 'Feedback comments': '' }]);
+    expect([table, text]).toEqual([
+      [],
+      expect.stringMatching(/hides the entry.*\n.*Ada.*: hidden, 100 here/),
+    ]);
+    expect((await fill('--replace', 'Ada')).table).toMatchObject([{ Grade: '100' }]);
+    expect((await fill()).table).toMatchObject([{ Grade: '100' }]);
     expect(text).toMatch(/has only the student's latest one\.\n.*Dee/);
   },
 );

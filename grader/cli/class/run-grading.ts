@@ -7,6 +7,7 @@ import {
   gradeClass,
   outcomeIfUnchanged,
 } from '../../class/grade-class.ts';
+import { termFor, termOfResults } from '../../class/term-file/place.ts';
 import { type GradedDownload, recordGrading } from '../../class/term-file/record-grading.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
@@ -23,9 +24,12 @@ export const UNREADABLE = 3;
 /** The settings of a grading that come from the command line. */
 export type GradingChoice = Omit<
   ClassGrading,
-  'programs' | 'kit' | 'skeleton' | 'reference' | 'now' | 'print' | 'courseFile'
+  'programs' | 'kit' | 'skeleton' | 'reference' | 'now' | 'print' | 'courseFile' | 'termFolder'
 > &
-  Pick<GradedDownload, 'worksheet'>;
+  Pick<GradedDownload, 'worksheet'> & {
+    /** The time of `--downloaded`, in milliseconds. */
+    readonly downloadedAt: number | undefined;
+  };
 
 /** Grades a class, prints a summary that names each submission without a grade, and sets the exit code. */
 export async function runGrading(
@@ -58,6 +62,7 @@ async function completed(
   return {
     ...choice,
     course: course?.course.file,
+    termFolder: termOf(choice, course),
     courseFile: courseFileFrom(choice.out, course),
     programs: await buildPrograms(),
     kit: await thisKit(),
@@ -67,18 +72,28 @@ async function completed(
   };
 }
 
+/** Returns the folder for the facts of a grading. A regrade adds them to those of the earlier results. */
+function termOf({ out, earlier }: GradingChoice, course: AppliedCourse | null): string | undefined {
+  const courseFile = course?.course.file;
+  return (earlier && termOfResults(earlier.from, courseFile)) ?? termFor(out, courseFile);
+}
+
 async function conclude(
-  { out, folder, worksheet, labs, earlier }: GradingChoice,
+  choice: GradingChoice,
   course: AppliedCourse | null,
   outcome: ClassOutcome & { readonly heading: string },
 ): Promise<void> {
-  const { heading, faults, postponed, absent, unreadable, remarks } = outcome;
-  if (course !== null) {
-    const term = dirname(course.course.file);
-    const download = { results: out, labs: labs.map(({ id }) => id), download: folder, worksheet };
-    await recordGrading(term, { ...download, isPartial: outcome.isPartial });
-    await linkKit(term);
+  const { out, folder, worksheet, earlier, downloadedAt } = choice;
+  const { heading, faults, postponed, absent, unreadable, remarks, isPartial } = outcome;
+  const term = termOf(choice, course);
+  if (term !== undefined) {
+    const time = isPartial ? undefined : downloadedAt;
+    const download = { results: out, download: folder, time, isWholeClass: earlier?.isWholeClass };
+    await recordGrading(term, { ...download, worksheet }, course?.course);
   }
+  if (course !== null) await linkKit(dirname(course.course.file));
+  if (isPartial && downloadedAt !== undefined)
+    print([`${folder} lacks most uploads, or has older ones. So its time gives nobody a 0.`]);
   print(['', heading, ...remarks.map(plainly), `See ${out}/report.html and ${out}/grades.csv.`]);
   // If several of these cases apply, the last one decides the exit code.
   if (unreadable > 0) process.exitCode = UNREADABLE;

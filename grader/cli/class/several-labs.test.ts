@@ -59,7 +59,7 @@ gradebook:
 
   it.each([[[]], [['--lab', '2B']]])('names its own results, with the options %j', async (more) => {
     const { code, text } = await gradebook({ id: 'final-version' }, ...more);
-    expect([code, text.match(/(?<=class regrade '?)\w+/g)]).toEqual([3, ['extra']]);
+    expect([code, text.match(/(?<=class grade .*--lab ).*/g)]).toEqual([3, ['2C']]);
     expect(text).toContain('1 grade waits');
   });
 

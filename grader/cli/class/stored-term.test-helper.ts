@@ -229,7 +229,8 @@ export class StoredTerm {
       return [id, { weight: weights[at], due: this.#dueDateOf(id), ...(isRescored && changes) }];
     });
     const course = {
-      version: 4,
+      version: 5,
+      moodleAttempts: 'manual',
       // The laws compare the cells of single students.
       gradedIndividually: LABS,
       aboveMaximum: this.drawn.aboveMaximum,

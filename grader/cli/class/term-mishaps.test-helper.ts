@@ -44,7 +44,7 @@ function lateOnMoodle(story: TermStory, ada: TermStory['students'][number]): voi
 const lose = (term: StoryTerm): void =>
   change(term, { unreadable: NOTHING, listed: [], stalls: {}, isLate: null });
 
-const REGRADE = /class regrade \S+ <submissions> --roster <list>/;
+const REGRADE = /class grade <submissions> --roster <list> --lab 2A/;
 
 export const MISHAPS: Readonly<Record<string, Mishap>> = {
   'a grade was entered by hand, and stays': {
@@ -108,6 +108,7 @@ export const MISHAPS: Readonly<Record<string, Mishap>> = {
     happen(term) {
       const person = term.person(0, '2A');
       const row = { person, source: 'sheet.csv', submitted: null, unseen: null, isDraft: false };
+      adasRow(term).extension = '2999-01-01 23:59';
       change(term, { stalls: { '2A': 3 }, listed: [{ ...row, dues: ['2999-01-01 23:59'] }] });
     },
     advice: /Wait until it has passed, and regrade/,
@@ -116,7 +117,7 @@ export const MISHAPS: Readonly<Record<string, Mishap>> = {
   'an upload has two Rafts': {
     prepare: late,
     happen: (term) => change(term, { unreadable: 'several Rafts' }),
-    advice: /Repair it.* class regrade/,
+    advice: /Repair it.* class grade/,
     isAboutPoints: true,
   },
   "a stranger's upload matches a part of a name": {
@@ -197,7 +198,7 @@ export const MISHAPS: Readonly<Record<string, Mishap>> = {
       const earlier = [{ submitted: timeOf('2B', 0), isLate: null }];
       change(term, { listed: [], submitted: timeOf('2B', 4), earlier, stalls: { '2C': 3 } }, '2B');
     },
-    advice: /class regrade .* --attempt best/,
+    advice: /class grade .* --attempt best/,
   },
   'extra credit exceeds the column': {
     prepare(story, ada) {

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { plainly } from '../../base/text/visible.ts';
-import { codeIn, languageIn } from '../../grade/code.ts';
+import { languageIn } from '../../grade/code.ts';
 import { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { applyCourse, isSameId, weighLabs } from '../../grade/course/apply.ts';
 import {
@@ -18,7 +18,7 @@ import {
   SKELETON_LANGUAGES,
   type SkeletonLanguage,
 } from '../../grade/course/course.ts';
-import { fileOf, type Lab } from '../../run/lab.ts';
+import type { Lab } from '../../run/lab.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { isInside } from '../../sandbox/files/paths.ts';
 import { ROOT } from '../../sandbox/root.ts';
@@ -176,23 +176,8 @@ export function noteIgnoredCourse(): void {
 /** Refuses to take the points of stored results from a course file in the graded folder. It is part of the upload. */
 export function refuseCourseIn(graded: string): void {
   const file = usualCourseFile();
-  if (file !== undefined && isInside(resolve(graded), resolve(file))) throw mayBeUploaded(file);
-}
-
-/** Refuses to take the score for a platform from a course file that lies beside a student's work. */
-export function refuseCourseBesideWork(): void {
-  const file = usualCourseFile();
-  if (file === undefined) return;
-  const folder = resolve(dirname(file));
-  const parts = new Set(allLabs.map(fileOf));
-  const hasWork = (place: string): boolean =>
-    parts.values().some((part) => codeIn(place, part).exists);
-  const isClone = folder === resolve(ROOT) && existsSync(join(folder, 'reference'));
-  if (!isClone && [folder, join(folder, 'skeleton')].some(hasWork)) throw mayBeUploaded(file);
-}
-
-function mayBeUploaded(file: string): CourseError {
-  return new CourseError(
+  if (file === undefined || !isInside(resolve(graded), resolve(file))) return;
+  throw new CourseError(
     `${file} lies beside the code, so a student may have written it. If it is your own, add --course ${shellWord(file)}. To grade an upload, use grade --to.`,
   );
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { canKeepFacts } from '../../class/term-file/store.ts';
+import { isWritable } from '../../class/term-file/place.ts';
 import { writeFiles } from '../../output/folder.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { LAUNCHER } from '../places.ts';
@@ -15,7 +15,7 @@ const MARK =
 
 /** Writes the scripts that start this kit, unless npm has installed one for the folder. */
 export async function linkKit(term: string): Promise<void> {
-  if (!existsSync(LAUNCHER) || !canKeepFacts(term)) return;
+  if (!existsSync(LAUNCHER) || !isWritable(term)) return;
   const script = join(term, BIN, 'raft-lab');
   const isFile = lstatSync(script, { throwIfNoEntry: false })?.isFile() === true;
   const old = isFile ? readFileSync(script, 'utf8') : '';

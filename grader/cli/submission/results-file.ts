@@ -9,7 +9,8 @@ import { redactFor } from '../../class/formats/redact.ts';
 import type { RunReport } from '../../class/formats/test-result.ts';
 import { clearPlaceInUpload } from '../../output/aside.ts';
 import { OutputFile } from '../../output/file.ts';
-import type { Grade } from '../../run/points.ts';
+import { ignoreInTerm } from '../../output/term-files.ts';
+import type { Grade, TrustedInput } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { convert } from '../common/formats.ts';
 import { reportsOutput, reportsText } from '../common/reports-file.ts';
@@ -27,6 +28,8 @@ export interface ResultsFileOptions {
 export class ResultsFile implements Disposable {
   /** Remarks for the student, which the format of a platform includes. */
   notes: readonly string[] = [];
+  /** See `Grade`. */
+  readonly trusted: TrustedInput[] = [];
   readonly #file: OutputFile;
   /** The kit's own format keeps the reports in a second file. */
   readonly #reports: OutputFile | null;
@@ -49,6 +52,7 @@ export class ResultsFile implements Disposable {
     if (uploaded !== null) console.error(plainly(`The uploaded ${path} is now ${uploaded}.`));
     this.#file = new OutputFile(path, { inputs: [source, beside, course, trace] });
     this.#reports = to === undefined && !this.#file.isStream ? reportsOutput(path) : null;
+    for (const file of [this.#file, this.#reports]) if (file !== null) ignoreInTerm(file.path);
     this.#earlier = this.#file.setAside();
     this.#reports?.setAside();
   }
@@ -85,7 +89,8 @@ export class ResultsFile implements Disposable {
 
   #format(grade: Grade, reports: readonly RunReport[]): string {
     const { to, audience } = this.#options;
-    if (to === undefined) return resultsText(grade);
+    const { trusted } = this;
+    if (to === undefined) return resultsText({ ...grade, ...(trusted.length > 0 && { trusted }) });
     const source = this.#source;
     const notes = new Map([[basename(resolve(source)), this.notes.join(' ')]]);
     return convert(redactFor(audience, grade), { to, audience, source, notes, reports });

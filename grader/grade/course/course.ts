@@ -28,6 +28,8 @@ export interface Course {
   readonly keep?: readonly KeptEntries[];
   /** The labs whose assignments on Canvas do not copy a grade to the student's partners. */
   readonly gradedIndividually?: readonly string[];
+  /** `manual` if a grade opens no further attempt in Moodle. Absent if the course does not say. */
+  readonly moodleAttempts?: 'manual' | 'automatic';
 }
 
 export interface KeptEntries {
@@ -68,7 +70,7 @@ export interface PrivateFile {
 
 /** The fields are those of docs/teachers/late-days.md. */
 export interface CourseLatePolicy {
-  /** Set if the platform deducts. `percentPerDay` is then its rate, or 0 if the course does not state it. */
+  /** Set if the platform deducts. Only `daysMax` and `extensions` count then. */
   readonly by?: 'platform';
   readonly of?: 'earned' | 'possible';
   readonly graceMinutes: number;
@@ -100,3 +102,8 @@ export interface CourseColumn {
 
 /** A mistake in the course file, or stored results that do not fit it. */
 export class CourseError extends Error {}
+
+/** Returns the labs that are extra credit in some column. */
+export function extraCreditOf(course: Course | null | undefined): readonly string[] {
+  return course?.columns.flatMap(({ extraCredit = [] }) => extraCredit) ?? [];
+}

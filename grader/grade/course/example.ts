@@ -24,7 +24,7 @@ export function exampleCourse(known: readonly Lab[]): string {
 # Your course. raft-lab reads this file when you run it in this folder, or with --course.
 # To use a setting, remove the "# " before it. docs/teachers/course-file.md explains each one.
 # Keep this file to yourself: "raft-lab kit students" hands out its public part.
-version: 4
+version: 5
 
 ## The language of the Raft in the students' folder. With [typescript, go], each student chooses.
 # language: go
@@ -56,7 +56,7 @@ ${[...rest, ...optional].join('')}
 # safetyCap: 70
 
 ## Deductions in "raft-lab class gradebook". Each graded lab needs a due date.
-## If your platform deducts itself, add "by: platform", and keep only the first two keys.
+## If your platform deducts itself, add "by: platform", and keep only daysMax and extensions.
 # late:
 #   percentPerDay: 10
 #   daysMax: 5        # later than this earns 0
@@ -86,5 +86,8 @@ ${[...rest, ...optional].join('')}
 
 ## Group assignments on Canvas that assign grades to each student individually.
 # gradedIndividually: [${first}]
+
+## Your assignments in Moodle have one attempt, or you grant further ones by hand.
+# moodleAttempts: manual
 `;
 }

@@ -13,7 +13,7 @@ const in2A = (lines: string): string => `version: 1\nlabs:\n  2A:\n    ${lines}\
 
 const EXAMPLE = exampleCourse(labs);
 /** The example with all its settings in use. */
-const EDITED = EXAMPLE.slice(EXAMPLE.indexOf('version: 4'))
+const EDITED = EXAMPLE.slice(EXAMPLE.indexOf('version: 5'))
   .replace(/^# The labs.*/m, '')
   .replace(/^( *)# /gm, '$1');
 
@@ -108,7 +108,7 @@ describe('a course file', () => {
       'lab 2E is extra credit',
     ],
     ['version: 2\ngradebook:\n- { column: A, extraCredit: 2F }', 3, 'not one of the labs'],
-    ['version: 5\nnews: 1', 1, 'only course files of the versions 1 to 4'],
+    ['version: 6\nnews: 1', 1, 'only course files of the versions 1 to 5'],
     ['version: 4\nlate: canvas', 2, 'must be platform, or indented lines'],
     ['version: 4\nlate: { by: platform, freeDays: 1 }', 2, 'no effect if the platform deducts'],
     ['version: 4\nkeep: { fay: [2F] }', 2, 'not one of the labs'],

@@ -71,6 +71,7 @@ export function parseCourse(content: FileContent, file: string, known: readonly 
       corrections: isAbsolute(corrections) ? corrections : join(dirname(file), corrections),
     }),
     ...(written.aboveMaximum && { aboveMaximum: written.aboveMaximum }),
+    ...(written.moodleAttempts && { moodleAttempts: written.moodleAttempts }),
     ...(keep.length > 0 && { keep }),
     ...(gradedIndividually.length > 0 && { gradedIndividually }),
   };

@@ -29,6 +29,7 @@ export interface WrittenCourse {
   readonly late?: Partial<CourseLatePolicy> | 'platform' | '' | null;
   readonly keep?: Readonly<Record<string, WrittenList>> | null;
   readonly gradedIndividually?: WrittenList;
+  readonly moodleAttempts?: 'manual' | 'automatic';
   readonly corrections?: string;
   readonly aboveMaximum?: 'cap' | 'allow';
   readonly gradebook?:
@@ -69,7 +70,7 @@ export function checkShape(source: CourseSource): WrittenCourse {
   }
   // Each version only adds keys, so they also work in a file that still says 1.
   if (!schema.properties.version.enum.includes(Number(data['version']))) {
-    source.refuse(['version'], 'this kit reads only course files of the versions 1 to 4.');
+    source.refuse(['version'], 'this kit reads only course files of the versions 1 to 5.');
   }
   refuseThousands(source, data, []);
   // Ajv compiles a schema only once.

@@ -62,7 +62,7 @@ describe('the results fit their schema', () => {
     const grade = await graded(REFERENCE);
     expect(complaints(documentOf(grade))).toEqual([]);
     expect(grade).toMatchObject({
-      version: 8,
+      version: 9,
       node: process.version,
       submission: 'reference',
       firstSeed: 1,
@@ -109,7 +109,7 @@ describe('the results fit their schema', () => {
 describe('the schema', () => {
   it('refuses another version, unknown fields and missing fields', () => {
     const document = {
-      version: 8,
+      version: 9,
       node: null,
       submission: 'x',
       firstSeed: 1,

@@ -1,5 +1,5 @@
 /** Each format of the releases since 0.4.0 opens whole. `stored-data.system.test.ts` has the tests that all releases share. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,6 @@ import { allLabs } from '../../../labs/optional.ts';
 import { readResults } from '../../class/formats/read-results.ts';
 import { readPolicy } from '../../class/gradebook/late/late-policy.ts';
 import { manifestText } from '../../class/manifest.ts';
-import { formatTermFacts } from '../../class/term-file/format.ts';
 import { readTermFacts } from '../../class/term-file/store.ts';
 import { readManifest } from '../../class/upgrade/manifest.ts';
 import { prepareSubmission, withDisks } from '../../cli/cluster/prepare-submission.ts';
@@ -279,13 +278,26 @@ describe('the new formats of release 0.17.0', () => {
     ['grade.json.reports', 2],
     ['results/submissions/bob/reports.json', 1],
     ['results/submissions/bob/submission.json', 5],
+    ['results/manifest.json', 3],
     ['term/term.json', 1],
   ])('%s has version %i', (file, version) => {
     expect(JSON.parse(text(file))).toMatchObject({ version });
   });
 
-  it('term.json and the reports of a grade are read whole', () => {
-    expect(formatTermFacts(readTermFacts(at('term')))).toBe(text('term/term.json'));
+  it('term.json and the reports of a grade are read whole', async () => {
+    const stored = JSON.parse(text('term/term.json'));
+    const [, { saved, rows }] = stored.lists;
+    expect(await readTermFacts(at('term'))).toMatchObject({
+      downloads: stored.downloads.map((one: { saved: string }) => ({ time: one.saved })),
+      lists: [
+        { rows: stored.lists[0].rows },
+        { rows: rows.with(3, { ...rows[3], missingAt: saved }) },
+      ],
+      columns: [
+        { cells: [{ own: 20 }, { own: 13.6 }, { own: 14, written: [18] }, { entry: '7' }] },
+      ],
+      outputs: stored.imports,
+    });
     const { reports } = JSON.parse(text('grade.json.reports'));
     expect(reports).not.toEqual([]);
     expect(readReports(at('grade.json'))).toEqual(reports);
@@ -301,6 +313,7 @@ describe('the new formats of release 0.17.0', () => {
     };
     expect(await gradebook()).toBe(text('term/table.csv'));
     // The worksheet has the kit's first grade for Cyd, and an entry by hand for Dee.
+    appendFileSync(at('term/course.yaml'), 'moodleAttempts: manual\n');
     const worksheet = ['--worksheet', at('term/sheet-after.csv')];
     expect(await gradebook(...worksheet)).toBe(text('term/import.csv'));
   });

@@ -10,7 +10,7 @@ import stored from './results-3.json' with { type: 'json' };
 const results = readResults(JSON.stringify(stored));
 
 it('results of version 3 keep every field, and gain those that their sentences imply', () => {
-  expect(results).toMatchObject({ ...stored, version: 8 });
+  expect(results).toMatchObject({ ...stored, version: 9 });
   const facts = results.labs
     .flatMap(({ scenarios }) => scenarios)
     .map(({ failure, failedBasis }) => failedBasis ?? failure?.unfinished ?? null);

@@ -22,7 +22,13 @@ const AS_GRADED = [
 ] as const;
 
 /** The fields that a copy adds to an old manifest. */
-const LINKED = { version: 3, courseFile: expect.any(String), replaces: expect.any(Array) };
+const LINKED = {
+  version: 4,
+  courseFile: expect.any(String),
+  term: null,
+  replaces: expect.any(Array),
+  isFinal: true,
+};
 
 describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
   const at = filesOfRelease(`${version}-labs`);

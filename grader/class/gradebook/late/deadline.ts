@@ -4,6 +4,9 @@ import { clockIn, DAY_MS, timesOf } from '../../../grade/course/zones.ts';
 /** Returns the time at which a number of days after a due date ends. */
 export type Deadline = (days: number) => number;
 
+/** The latest that an unknown due date can be. */
+export const NEVER: Deadline = () => Infinity;
+
 /** An extension can have any number of days, but a date has a limit. */
 const DAYS_MAX = 1e6;
 

@@ -8,11 +8,12 @@ import { shownName } from '../../intake/unreadable.ts';
 import { clockOf, hasClock, readDue, zoneOf } from '../../times.ts';
 import { minuteOf } from '../../uploads/uploads.ts';
 import type { AccountStep } from '../account.ts';
+import type { Doubt } from '../doubt.ts';
 import type { Facts } from '../facts.ts';
 import type { GradedClass } from '../grading.ts';
 import { nameFinder, requireNamed } from '../names.ts';
 import type { Student } from '../students.ts';
-import { type Deadline, deadlineAt } from './deadline.ts';
+import { type Deadline, deadlineAt, NEVER } from './deadline.ts';
 import { type LatePolicy, MINUTE_MS } from './late-policy.ts';
 
 export interface DueDate {
@@ -63,7 +64,7 @@ export function readDueDates(
   return dates;
 }
 
-function parseDueDate(text: string): DueDate {
+export function parseDueDate(text: string): DueDate {
   const [time, zone = 'Z'] = [readDue(text), zoneOf(text)];
   if (hasClock(text)) return { text, time, zone, deadline: deadlineAt(time, zone) };
   throw new ClassError(
@@ -133,13 +134,14 @@ export interface ListedDue {
   readonly source: string;
 }
 
-/** The due date of one student in one lab. */
+/** The due date of one student in one lab. If it is uncertain, `deadline` is the earliest that it can be. */
 export interface OwnDueDate {
   readonly deadline: Deadline;
+  readonly latest: Deadline;
+  /** The doubt if these two give different points; `null` if they are equal. */
+  readonly doubt: Doubt | null;
   /** The step that explains a later date than the lab's; `null` without one. */
   readonly extension: AccountStep | null;
-  /** A date of the platform that cannot be read, and so may be later. */
-  readonly unreadable: ListedDue | undefined;
 }
 
 /**
@@ -181,5 +183,13 @@ export function ownDueDate(
   }
   for (const one of listed) extend(one, 'The due date on the platform is');
   // An extension in the policy is the instructor's answer to a date that cannot be read.
-  return { deadline, extension, unreadable: granted === null ? unreadable : undefined };
+  if (unreadable === undefined || granted !== null)
+    return { deadline, latest: deadline, doubt: null, extension };
+  const doubt = {
+    cause: 'The platform shows a due date that the kit cannot read.',
+    remedy:
+      'Add the student\'s extra days to "extensions" in the late policy, or 0 if there are none.',
+    detail: `${unreadable.text} (${unreadable.source})`,
+  };
+  return { deadline, latest: NEVER, doubt, extension };
 }

@@ -104,16 +104,16 @@ function countLateDays(
   const [record, due] = [uploadOf(work), dates.get(id)];
   if (work === null || record === null || due === undefined || isDoubt(points)) return null;
   const ownDue = calendar.dueIn(id);
-  const { deadline, unreadable } = ownDue;
+  const { deadline, latest } = ownDue;
   const span = timeSpanOf({ work, record, rows: calendar.rowsOf(work) }, due, deadline(0));
-  const days = unreadable === undefined ? daysLate(policy, span.earliest, deadline) : 0;
+  const days = daysLate(policy, span.earliest, latest);
   const daysMost = daysLate(policy, span.latest, deadline);
   const claim = { lab: id, due: due.time, time: span.earliest, days, isExtraCredit };
   return { ...claim, points, possible, account, daysMost, span, ownDue };
 }
 
 function doubtAboutTime(
-  { points, possible, days, daysMost, span, ownDue: { unreadable } }: LateLab,
+  { points, possible, days, daysMost, span, ownDue }: LateLab,
   { taken }: BudgetShare,
   policy: LatePolicy,
 ): Doubt | null {
@@ -121,13 +121,7 @@ function doubtAboutTime(
   const [most, least] = [days, daysMost].map((count) =>
     afterPenalty(policy, { points, possible }, percentKept(policy, count, budget)),
   );
-  if (most === least) return null;
-  if (unreadable === undefined) return span.doubt;
-  return {
-    cause: 'The platform shows a due date that the kit cannot read.',
-    remedy: `Add the student's extra days to "extensions" in ${policy.file}, or 0 if there are none.`,
-    detail: `${unreadable.text} (${unreadable.source})`,
-  };
+  return most === least ? null : (ownDue.doubt ?? span.doubt);
 }
 
 /** Doubts a lab that has used days of the budget, if an earlier lab may need them first. */
@@ -181,7 +175,7 @@ function doubtAboutAttempt(
   const { id, work, isExtraCredit } = account;
   const [record, due] = [uploadOf(work), dates.get(id)];
   if (work === null || record === null || due === undefined) return null;
-  const remedy = `To count the best upload, download all attempts, and run ${regradeCommand(work.grading.path, '--attempt best')}`;
+  const remedy = `To count the best upload, download all attempts, and run ${regradeCommand(work.grading, '--attempt best')}`;
   if (record.hasLostAttempts)
     return { cause: 'The results have only one of the attempts, and it is late.', remedy };
   const addsExtraCredit = labs.some(

@@ -22,12 +22,7 @@ import { namesAnyLab, namesLab, type WantedColumn } from '../targets.ts';
 import type { TermList } from '../term-lists.ts';
 import { type DueDates, readOwnDue } from './due-dates.ts';
 import { MINUTE_MS } from './late-policy.ts';
-
-/** A list that the command names. */
-export interface GivenList extends TimeList {
-  /** The time of its file. */
-  readonly saved?: string;
-}
+import { worksheetTime } from './platform-due.ts';
 
 export interface ListContext {
   readonly gradings: readonly GradedClass[];
@@ -47,7 +42,7 @@ export interface ListContext {
  * @throws ClassError if a given list can belong to several labs.
  */
 export function termListsOf(
-  lists: { readonly given: readonly GivenList[]; readonly stored: readonly StoredList[] },
+  lists: { readonly given: readonly TimeList[]; readonly stored: readonly StoredList[] },
   context: ListContext,
 ): readonly TermList[] {
   const numbered = withOwnNumbers(context);
@@ -56,7 +51,9 @@ export function termListsOf(
     .filter(({ gradings }) => gradings.length > 0)
     .map(({ list, rows, gradings }) => {
       const labs = [...new Set(gradings.flatMap((one) => one.labs))];
-      return { list, gradings, stored: storedListOf(list, { rows, labs }, list.saved ?? '') };
+      const due = context.dates.get(labs[0] ?? '');
+      const time = due && worksheetTime(rows, due);
+      return { list, gradings, stored: storedListOf(list, { rows, labs, time }) };
     });
   const all = withLists(
     lists.stored,
@@ -81,7 +78,7 @@ export function termListsOf(
 
 /** Returns a part without rows for each named lab that a report of late work lacks: nobody is late there. */
 function emptyParts(
-  lists: readonly GivenList[],
+  lists: readonly TimeList[],
   parts: readonly AssignedPart[],
   { gradings, named }: ListContext,
 ): readonly AssignedPart[] {
@@ -139,7 +136,7 @@ interface NumberedContext extends ListContext {
 
 /** The rows of a list that are about one assignment. */
 interface ListPart {
-  readonly list: GivenList;
+  readonly list: TimeList;
   readonly assignment: string | undefined;
   readonly rows: readonly TimeRow[];
 }
@@ -148,7 +145,7 @@ interface AssignedPart extends ListPart {
   readonly gradings: readonly GradedClass[];
 }
 
-function splitByAssignment(list: GivenList): readonly ListPart[] {
+function splitByAssignment(list: TimeList): readonly ListPart[] {
   const rowsOf = grouped(list.rows, ({ assignment }) => [assignment]);
   const names = new Set(list.rows.map(({ assignment }) => assignment));
   return [...names].map((assignment) => ({ list, assignment, rows: rowsOf(assignment) }));

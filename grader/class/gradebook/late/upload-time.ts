@@ -15,7 +15,6 @@ import { fileOf, type StudentWork } from '../students.ts';
 import type { ListedUpload } from '../term-lists.ts';
 import { type DueDate, readOwnDue } from './due-dates.ts';
 import { MINUTE_MS } from './late-policy.ts';
-import { otherDelays } from './stated-delay.ts';
 
 /** A time of an upload, as one source states it. */
 interface WrittenTime {
@@ -54,7 +53,7 @@ export function timeSpanOf(sources: UploadSources, due: DueDate, ownDue: number)
   const { graded, unclear } = listedTimes(sources, due, ownDue);
   const all = [...recorded, ...graded].sort((one, other) => one.time - other.time);
   const [first, last] = [all[0], all.at(-1)];
-  const regrade = regradeCommand(work.grading.path);
+  const regrade = regradeCommand(work.grading);
   const doubt = (cause: string, remedy: string, times: readonly StatedTime[]): Doubt => ({
     cause,
     remedy,
@@ -83,15 +82,6 @@ export function timeSpanOf(sources: UploadSources, due: DueDate, ownDue: number)
     const latest = Math.max(last.time, readStated(newer.text, newer.source, due).time);
     return { ...span, latest, doubt: outdatedGrading(work, newer) };
   }
-  const byStatus = spanByStatus(sources, due, all);
-  if (byStatus !== null) {
-    return {
-      ...span,
-      earliest: Math.min(earliest, byStatus.earliest),
-      latest: Math.max(last.time, byStatus.latest),
-      doubt: doubt(OTHER_STATUS, OTHER_STATUS_REMEDY, [byStatus.stated]),
-    };
-  }
   const correct = `Correct the list of times. If the student has handed in again, run ${regrade}`;
   if (record.isLate === false) return { ...span, doubt: doubt(MARKED_PUNCTUAL, correct, [last]) };
   // The platform has marked the upload by its own due date. The course can allow more time.
@@ -107,25 +97,6 @@ const OTHER_UPLOAD = 'The student has several uploads, and the listed time may b
 const MARKED_PUNCTUAL = 'The platform marks the upload as on time, but its listed time is late.';
 const MARKED_LATE = 'The platform marks the upload as late, but its listed time is not.';
 const TWO_TIMES = 'The upload has two different times.';
-const OTHER_STATUS = "The worksheet's status contradicts the time of the upload.";
-const OTHER_STATUS_REMEDY =
-  'Moodle writes times in the zone of your profile. Write the due date in the course file as Moodle shows it to you, with that zone.';
-
-/** Returns the times that Moodle's status allows, if it contradicts one of these times of the graded upload. */
-function spanByStatus(
-  { rows }: UploadSources,
-  due: DueDate,
-  times: readonly StatedTime[],
-): { readonly earliest: number; readonly latest: number; readonly stated: StatedTime } | null {
-  const { stated: text = null, lateBy, source = '' } = rows.findLast((row) => row.lateBy) ?? {};
-  if (text === null || lateBy === undefined) return null;
-  const stated = readStated(text, source, due);
-  if (times.every(({ time }) => time !== stated.time)) return null;
-  // Moodle knows only its own extensions.
-  const platformDue = Math.max(due.time, ...listedDues(rows, due));
-  const delays = otherDelays(lateBy, stated.time - platformDue);
-  return delays && { earliest: platformDue + delays[0], latest: platformDue + delays[1], stated };
-}
 
 function listedDues(rows: readonly ListedUpload[], due: DueDate): readonly number[] {
   const texts = rows.flatMap(({ dues = [] }) => dues);
@@ -194,7 +165,7 @@ export function doubtAboutNewer(sources: UploadSources, zone?: string): Doubt | 
 function outdatedGrading({ grading }: StudentWork, { text, source }: WrittenTime): Doubt {
   return {
     cause: 'The platform has a newer upload than the graded one.',
-    remedy: `Download the submissions and their list again, and run ${regradeCommand(grading.path)}`,
+    remedy: `Download the submissions and their list again, and run ${regradeCommand(grading)}`,
     detail: `${text} (${source})`,
   };
 }

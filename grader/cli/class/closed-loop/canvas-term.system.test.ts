@@ -16,7 +16,7 @@ withoutProcesses();
 const named = (login: string) =>
   MODEL_STUDENTS.find((one) => one.login === login) ?? expect.fail(`no student ${login}`);
 
-it('takes 17 commands with 4 flags, and has no doubt', async () => {
+it('takes 18 commands with 6 flags, and has one doubt', async () => {
   const canvas = Object.assign(new ModelCanvas(), { deducts: true });
   const instructor = new Instructor(canvas);
   canvas.students.push(...MODEL_STUDENTS.slice(0, -1));
@@ -37,12 +37,14 @@ it('takes 17 commands with 4 flags, and has no doubt', async () => {
     mishap.between();
     canvas.now += 7 * DAY_MS;
     await instructor.grade(lab);
-    const { code, text, waiting: last } = await instructor.book(lab);
-    waiting.push(...last);
+    const last = await instructor.book(lab);
+    waiting.push(...last.waiting);
+    const replaced = /--replace .*/.exec(last.text)?.[0].split(' ');
+    const { code, text } = replaced ? await instructor.book(lab, ...replaced) : last;
     expect(code, text).toBe(0);
   }
 
-  // Bob replaces his late upload with a better one.
+  // Bob replaces his late upload with a better one. His lowered entry could have a tutor's deduction, so the kit asks.
   await play('2A', { between: () => canvas.submit(named('bob'), '2A', 0) });
   // The instructor repairs Eli's code. The second download has the original again.
   await play('2B', { first: () => instructor.repair(named('eli'), '2B'), between() {} });
@@ -73,8 +75,8 @@ it('takes 17 commands with 4 flags, and has no doubt', async () => {
   expect(Object.fromEntries(scores)).toEqual({ ...Object.fromEntries(full), ...unusual });
   const flags = new Set(instructor.commands.flat().filter((word) => word.startsWith('--')));
   expect({ commands: instructor.commands.length, flags: [...flags], waiting }).toEqual({
-    commands: 17,
-    flags: ['--roster', '--lab', '--export', '--out'],
-    waiting: [],
+    commands: 18,
+    flags: ['--roster', '--lab', '--downloaded', '--export', '--out', '--replace'],
+    waiting: ['bob'],
   });
 });

@@ -3,7 +3,7 @@
  *
  * The commands are the real ones, but they start no process. A Raft is here one line that says how many scenarios fail.
  */
-import { existsSync, readFileSync, utimesSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, vi } from 'vitest';
 import { allLabs } from '../../../../labs/optional.ts';
@@ -23,6 +23,7 @@ import * as settings from '../settings.ts';
 import { Term } from '../term.test-helper.ts';
 import { ModelCanvas } from './canvas.test-helper.ts';
 import {
+  DAY_MS,
   DAYS_MAX,
   dueOf,
   MODEL_LABS,
@@ -103,6 +104,8 @@ function labSettings(id: ModelLab): object {
 export interface ModelDownload {
   readonly zip: string;
   readonly roster: string;
+  /** The value of `--downloaded`. Moodle needs none, because its worksheet shows its age. */
+  readonly time?: string;
 }
 
 export interface BookOutcome extends Printed {
@@ -113,10 +116,11 @@ export interface BookOutcome extends Printed {
 }
 
 export class Instructor<Platform extends ModelPlatform = ModelPlatform> {
-  readonly files = new Term();
+  files = new Term();
   readonly platform: Platform;
   /** The keys of the course file. Each command writes it anew. */
   readonly course: Record<string, unknown>;
+  hasCourse = true;
   readonly corrections: string[] = [];
   /** The words of each command so far. */
   readonly commands: (readonly string[])[] = [];
@@ -127,25 +131,33 @@ export class Instructor<Platform extends ModelPlatform = ModelPlatform> {
     this.platform = platform;
     const late = { percentPerDay: 10, daysMax: DAYS_MAX };
     this.course = {
-      version: 4,
+      version: 5,
       labs: Object.fromEntries(MODEL_LABS.map((lab) => [lab, labSettings(lab)])),
-      late: platform.deducts ? { by: 'platform', ...late } : late,
+      late: platform.deducts ? { by: 'platform', daysMax: DAYS_MAX } : late,
+      moodleAttempts: 'manual',
       corrections: 'corrections.csv',
       gradebook: MODEL_LABS.map((lab) => ({ column: TITLES[lab], points: POINTS, labs: [lab] })),
     };
   }
 
-  /** Saves a file at the platform's present time, and returns its name. */
+  /** Saves a file, and returns its name. */
   save(name: string, content: string | Uint8Array): string {
-    const time = new Date(this.platform.now);
-    utimesSync(this.files.write(name, Buffer.from(content)), time, time);
+    this.files.write(name, Buffer.from(content));
     return name;
+  }
+
+  /** Gives the files in the term's folder arbitrary dates around the platform's present. */
+  redate(seed: number): void {
+    for (const [at, name] of readdirSync(this.files.at('.')).entries()) {
+      const time = new Date(this.platform.now + (((seed * (at + 7)) % 61) - 30) * DAY_MS);
+      utimesSync(this.files.at(name), time, time);
+    }
   }
 
   /** Runs `raft-lab class` in the term. It takes two minutes of the platform's time. */
   async run(...words: readonly string[]): Promise<Printed> {
     // JSON is YAML too.
-    this.files.write('course.yaml', JSON.stringify(this.course));
+    if (this.hasCourse) this.files.write('course.yaml', JSON.stringify(this.course));
     this.files.write(
       'corrections.csv',
       ['student,lab,points,reason', ...this.corrections].join('\n'),
@@ -162,11 +174,15 @@ export class Instructor<Platform extends ModelPlatform = ModelPlatform> {
     return {
       zip: this.save(`download-${number}.zip`, this.platform.download(lab, repair)),
       roster: this.save(`roster-${number}.csv`, this.platform.roster(lab)),
+      ...(this.platform instanceof ModelCanvas && {
+        time: new Date(this.platform.now).toISOString(),
+      }),
     };
   }
 
-  grade(lab: ModelLab, { zip, roster } = this.download(lab), ...more: readonly string[]) {
-    return this.run('grade', zip, '--roster', roster, '--lab', lab, ...more);
+  grade(lab: ModelLab, { zip, roster, time } = this.download(lab), ...more: readonly string[]) {
+    const downloaded = time === undefined ? [] : ['--downloaded', time];
+    return this.run('grade', zip, '--roster', roster, '--lab', lab, ...downloaded, ...more);
   }
 
   /** Grades a download in which a student's code has no failure any more. */
@@ -177,13 +193,20 @@ export class Instructor<Platform extends ModelPlatform = ModelPlatform> {
     return this.grade(lab, this.download(lab, upload), ...declared);
   }
 
-  /** Exports the gradebook, and writes the file to import. If the kit deducts on Canvas, it gets the report too. */
-  async write(lab: ModelLab, ...more: readonly string[]): Promise<BookOutcome> {
+  /** Exports the gradebook, and returns the options that name it. If the kit deducts on Canvas, it gets the report too. */
+  export(lab: ModelLab, prefix = ''): readonly string[] {
     const { platform } = this;
     const { option, text } = platform.sheet(lab);
     const needsTimes = platform instanceof ModelCanvas && !platform.deducts;
-    const times = needsTimes ? ['--submitted', this.save('late.csv', platform.report())] : [];
-    return this.gradebook('--lab', lab, option, this.save('sheet.csv', text), ...times, ...more);
+    const times = needsTimes
+      ? ['--submitted', this.save(`${prefix}late.csv`, platform.report())]
+      : [];
+    return ['--lab', lab, option, this.save(`${prefix}sheet.csv`, text), ...times];
+  }
+
+  /** Writes the file to import, from a new export. */
+  write(lab: ModelLab, ...more: readonly string[]): Promise<BookOutcome> {
+    return this.gradebook(...this.export(lab), ...more);
   }
 
   async gradebook(...words: readonly string[]): Promise<BookOutcome> {

@@ -2,86 +2,38 @@
  * The laws of a term, checked on the platform itself. A drawn term goes on for three weeks. After each download, the
  * instructor grades, exports and imports, and the next export shows what the platform has made of that.
  */
+import { rmSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { ModelCanvas } from './canvas.test-helper.ts';
+import {
+  type CourseSetup,
+  drawnTerms,
+  LAST_EVENTS,
+  type LoopAssignment,
+  type LoopEvent,
+  type LoopRound,
+  ROUNDS,
+  SETUPS,
+  STUDENTS,
+} from './drawn-terms.test-helper.ts';
 import {
   type BookOutcome,
   Instructor,
   type ModelDownload,
   SCENARIOS,
 } from './instructor.test-helper.ts';
-import { ModelMoodle } from './moodle.test-helper.ts';
 import {
   DAY_MS,
   dueOf,
   HOUR_MS,
   MODEL_LABS,
-  MODEL_STUDENTS,
   type ModelCell,
   type ModelLab,
   type ModelPlatform,
   type ModelStudent,
   POINTS,
 } from './platform.test-helper.ts';
-
-/** The platform, the way in which the grades get there, and who deducts for late days. */
-export const SETUPS = {
-  'Canvas deducts': () => Object.assign(new ModelCanvas(), { deducts: true }),
-  'the kit deducts for Canvas': () => new ModelCanvas(),
-  "Moodle deducts from a worksheet's grades": () =>
-    Object.assign(new ModelMoodle(), { deducts: true }),
-  "the kit deducts for Moodle's worksheet": () => new ModelMoodle(),
-  "the kit deducts for Moodle's gradebook": () =>
-    Object.assign(new ModelMoodle(), { usesWorksheet: false }),
-} as const;
-export type CourseSetup = keyof typeof SETUPS;
-
-/** The last of them joins during the term. */
-const STUDENTS = MODEL_STUDENTS.slice(0, 5);
-
-/** The instructor works at noon, this many days after a due date. The last day is after all late days and extensions. */
-const ROUNDS = [0.5, 3.5, 7.5];
-
-const failures = fc.constantFrom(0, 0, 1, 2, SCENARIOS);
-
-const events = fc.record({
-  kind: fc.constantFrom(
-    ...([
-      'upload',
-      'upload',
-      'upload',
-      'repair',
-      'extension',
-      'entry',
-      'correction',
-      'join',
-    ] as const),
-  ),
-  student: fc.nat(STUDENTS.length - 1),
-  failures,
-  /** A tutor's grade. No number of late days explains it. */
-  entry: fc.constantFrom(0, 7.3),
-});
-
-const rounds = fc.record({
-  events: fc.array(events, { minLength: 1, maxLength: 4 }),
-  isImported: fc.constantFrom(true, true, true, false),
-  /** After the new download, the instructor grades the first one again. */
-  gradesOlderDownload: fc.constantFrom(false, false, true),
-});
-
-const assignments = fc.record({
-  /** The failures of each student's punctual upload. The first student always has one. */
-  punctual: fc.tuple(failures, ...STUDENTS.slice(2).map(() => fc.option(failures, { freq: 3 }))),
-  hasGroup: fc.boolean(),
-  rounds: fc.tuple(...ROUNDS.map(() => rounds)),
-});
-
-type Drawn<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never;
-
-const drawnTerms = fc.noBias(fc.record({ '2A': assignments, '2B': assignments }));
-export type LoopAssignment = Drawn<typeof assignments>;
 
 /** The events of a cell that can justify a doubt. */
 interface CellStory {
@@ -91,9 +43,11 @@ interface CellStory {
   /** The length of `grades` when a tutor last made an entry. */
   gradesBeforeEntry?: number;
   /** For each file with its grade that was never imported: the other students in it, who can show that. */
-  readonly lostFiles: (readonly ModelStudent[])[];
-  /** True if an export cannot show whether the platform or a tutor has changed the entry. */
-  hasUnclearPenalty?: boolean;
+  readonly witnesses: (readonly ModelStudent[])[];
+  /** True once the platform's penalty, or a tutor's deduction in its place, has been in its entry. */
+  wasLowered?: boolean;
+  /** True if its entry is from before the loss of `term.json`, or if its extension may be undone. */
+  hasLostPast?: boolean;
 }
 
 /** One assignment of a drawn term. It checks the laws after each import. */
@@ -104,6 +58,8 @@ class Assignment {
   readonly #stories = new Map<ModelCell, CellStory>();
   #first: ModelDownload | undefined;
   #firstStudents: readonly ModelStudent[] = [];
+  /** The options that name the exports of each round. */
+  #exports: (readonly string[])[] = [];
   /** The students on the class list that was graded last. */
   #listed: readonly ModelStudent[] = [];
 
@@ -125,15 +81,22 @@ class Assignment {
     await this.#settle();
   }
 
-  async #playRound(round: Drawn<typeof rounds>, days: number): Promise<void> {
+  async #playRound(round: LoopRound, days: number): Promise<void> {
     const [instructor, platform, lab] = [this.#instructor, this.#platform, this.#lab];
-    platform.now = dueOf(lab) + days * DAY_MS - 6 * HOUR_MS;
+    const missing = platform.students.filter((one) => !platform.cell(one, lab).upload);
+    platform.now = dueOf(lab) + Math.min(days - 0.25, LAST_EVENTS) * DAY_MS;
     for (const event of round.events) {
       platform.now += HOUR_MS;
       this.#happen(event);
     }
-    platform.now += HOUR_MS;
+    platform.now = dueOf(lab) + days * DAY_MS;
+    if (round.mishap === 'copy') instructor.files = instructor.files.copy();
+    if (this.#first !== undefined) {
+      await this.#expectNoEarlyZero(missing, round.dates);
+      if (round.mishap === 'loss') await this.#loseFacts();
+    }
     const download = instructor.download(lab);
+    instructor.redate(round.dates);
     this.#listed = [...platform.students];
     if (this.#first === undefined) [this.#first, this.#firstStudents] = [download, this.#listed];
     const graded = [await instructor.grade(lab, download)];
@@ -149,18 +112,79 @@ class Assignment {
       const { code, text } = await instructor.grade(lab, this.#first);
       expect([0, 2], text).toContain(code);
       if (code === 0) this.#listed = this.#firstStudents;
+      // A worksheet without a missing student does not show its age.
+      const extended = platform.students.filter((one) => platform.cell(one, lab).due);
+      for (const one of extended) this.#story(one).hasLostPast = true;
     }
 
-    const outcome = await instructor.write(lab);
+    const exported = instructor.export(lab, `${lab}-${days}-`);
+    instructor.redate(round.dates + 1);
+    const outcome = await instructor.gradebook(...exported);
     expect(outcome.code, outcome.text).toBe(outcome.waiting.length > 0 ? 3 : 0);
     for (const student of platform.students)
       this.#story(student).grades.push(this.#rightGrade(student));
     this.#expectNoNeedlessDoubt(outcome);
     if (round.isImported) this.#importRightly(outcome);
     else this.#loseFile(outcome);
+    const older = this.#exports[round.namesOlderFiles ?? -1];
+    if (older !== undefined) await this.#nameAgain(older);
+    this.#exports.push(exported);
   }
 
-  #happen({ kind, student: at, failures: count, entry }: Drawn<typeof events>): void {
+  /** The law of the 0: a student who has handed in since the last download gets none, whatever the dates of the files. */
+  async #expectNoEarlyZero(missing: readonly ModelStudent[], dates: number): Promise<void> {
+    const [instructor, platform, lab] = [this.#instructor, this.#platform, this.#lab];
+    const newcomers = missing.filter((one) => platform.cell(one, lab).upload);
+    if (newcomers.length === 0) return;
+    // A copy of the term answers, so that the question changes nothing.
+    const { files } = instructor;
+    instructor.files = files.copy();
+    instructor.redate(dates);
+    const { option, text } = platform.sheet(lab);
+    const sheet = instructor.save('sheet.csv', text);
+    const { file } = await instructor.gradebook('--lab', lab, option, sheet);
+    instructor.files = files;
+    expect(
+      newcomers.filter(({ last }) => file.includes(last)),
+      'a 0 without proof',
+    ).toEqual([]);
+  }
+
+  /** The law of the lost facts: each command refuses, and the way out that it names works. */
+  async #loseFacts(): Promise<void> {
+    const [instructor, platform, lab] = [this.#instructor, this.#platform, this.#lab];
+    rmSync(instructor.files.at('term.json'));
+    for (const { code, text } of [await instructor.grade(lab), await instructor.write(lab)])
+      expect([code, text], 'an unnoticed loss').toEqual([
+        2,
+        expect.stringContaining('--forget term.json'),
+      ]);
+    const { code, text } = await instructor.run('gradebook', '--forget', 'term.json');
+    expect([0, 3], text).toContain(code);
+    // The term now knows no older file, so it would take each for the present state.
+    [this.#first, this.#exports] = [undefined, []];
+    for (const student of platform.students)
+      this.#story(student).hasLostPast ||= platform.score(student, lab) !== undefined;
+  }
+
+  /** The law of the old file: its import changes no entry by hand, and any other cell only to its right grade. */
+  async #nameAgain(older: readonly string[]): Promise<void> {
+    const [platform, lab] = [this.#platform, this.#lab];
+    const { file, text } = await this.#instructor.gradebook(...older);
+    const allowed = platform.students.map((one) => [
+      platform.score(one, lab),
+      ...(platform.cell(one, lab).isByHand
+        ? []
+        : [platform.lowered(one, lab, this.#rightGrade(one))]),
+    ]);
+    platform.import(lab, file);
+    for (const [at, one] of platform.students.entries())
+      expect(allowed[at], `a wrong cell of ${one.login} after an old file:\n${text}`).toContain(
+        platform.score(one, lab),
+      );
+  }
+
+  #happen({ kind, student: at, failures: count, entry }: LoopEvent): void {
     const [platform, lab] = [this.#platform, this.#lab];
     const student = STUDENTS[at] ?? expect.fail('no student');
     const joiner = STUDENTS.at(-1) ?? student;
@@ -169,25 +193,32 @@ class Assignment {
     const members = platform.membersOf(student, lab);
     const story = this.#story(student);
     if (kind === 'upload') platform.submit(student, lab, count);
-    if (kind === 'extension' && platform.isOpen(student, lab)) {
-      for (const member of members) {
-        const wasLowered = platform.deducts && platform.daysLate(member, lab) > 0;
-        platform.cell(member, lab).due = dueOf(lab) + 2 * DAY_MS;
-        if (wasLowered) this.#story(member).hasUnclearPenalty = true;
-      }
+    for (const member of platform.isOpen(student, lab) ? members : []) {
+      const cell = platform.cell(member, lab);
+      if (kind === 'extension') cell.due = dueOf(lab) + 2 * DAY_MS;
+      if (kind !== 'extension undone' || cell.due === undefined) continue;
+      cell.due = undefined;
+      this.#story(member).hasLostPast = true;
     }
+    // The instructor forgets the course file.
+    if (kind === 'due date moves') platform.moved[lab] = dueOf(lab) + DAY_MS;
     if (kind === 'correction' && story.correction === 0 && platform.cell(student, lab).upload) {
       story.correction = -10;
       this.#instructor.corrections.push(`${student.name},${lab},-10,style`);
     }
+    const { entered } = platform.cell(student, lab);
+    // A tutor's deduction of 4 points looks like the penalty for two late days.
+    const deducted =
+      entered === undefined || entered < 4 ? undefined : Number((entered - 4).toFixed(2));
+    const byHand = kind === 'entry' ? entry : kind === 'deduction' ? deducted : undefined;
     // Nobody can tell a tutor's entry from an equal one of the kit.
-    const isLikeOwn = members.some(
-      (one) =>
-        platform.score(one, lab) === platform.lowered(one, lab, entry) ||
-        this.#story(one).grades.includes(entry),
-    );
-    if (kind === 'entry' && !isLikeOwn) {
-      platform.enter(student, lab, entry, true);
+    const isLikeOwn = (one: ModelStudent): boolean => {
+      const shown = platform.lowered(one, lab, byHand);
+      const grades = [platform.score(one, lab), ...this.#story(one).grades];
+      return grades.includes(byHand) || grades.includes(shown);
+    };
+    if (byHand !== undefined && !members.some(isLikeOwn)) {
+      platform.enter(student, lab, byHand, true);
       for (const one of members.filter((member) => platform.cell(member, lab).isByHand))
         this.#story(one).gradesBeforeEntry ??= this.#story(one).grades.length;
     }
@@ -195,7 +226,7 @@ class Assignment {
 
   #story(student: ModelStudent): CellStory {
     const cell = this.#platform.cell(student, this.#lab);
-    const story = this.#stories.get(cell) ?? { correction: 0, grades: [], lostFiles: [] };
+    const story = this.#stories.get(cell) ?? { correction: 0, grades: [], witnesses: [] };
     this.#stories.set(cell, story);
     return story;
   }
@@ -226,12 +257,13 @@ class Assignment {
     expect(actual, `a wrong cell in lab ${lab} after:\n${text}`).toEqual(expected);
   }
 
+  /** A file with the grade of one student or group has no witness that it was never imported. */
   #loseFile({ file }: BookOutcome): void {
-    const inFile = this.#platform.students.filter(({ last }) => file.includes(last));
+    const [platform, lab] = [this.#platform, this.#lab];
+    const inFile = platform.students.filter(({ last }) => file.includes(last));
     for (const student of inFile) {
-      const members = this.#platform.membersOf(student, this.#lab);
-      const witnesses = inFile.filter((one) => !members.includes(one));
-      this.#story(student).lostFiles.push(witnesses);
+      const members = platform.membersOf(student, lab);
+      this.#story(student).witnesses.push(inFile.filter((one) => !members.includes(one)));
     }
   }
 
@@ -239,6 +271,10 @@ class Assignment {
   #expectNoNeedlessDoubt({ waiting, text }: BookOutcome): void {
     const [platform, lab] = [this.#platform, this.#lab];
     const isShared = platform instanceof ModelCanvas;
+    for (const student of platform.students) {
+      const isLowered = platform.score(student, lab) !== platform.cell(student, lab).entered;
+      this.#story(student).wasLowered ||= isShared && isLowered;
+    }
     const needless = platform.students.filter((student) => {
       const members = isShared ? platform.membersOf(student, lab) : [student];
       const differ = members.some((one) => this.#rightGrade(one) !== this.#rightGrade(student));
@@ -257,12 +293,21 @@ class Assignment {
 
   #isUndecided(student: ModelStudent): boolean {
     const [platform, lab] = [this.#platform, this.#lab];
-    const { upload, isByHand, entered } = platform.cell(student, lab);
-    const { grades, gradesBeforeEntry = 0, lostFiles, hasUnclearPenalty } = this.#story(student);
+    const { upload, isByHand } = platform.cell(student, lab);
+    const {
+      grades,
+      gradesBeforeEntry = 0,
+      witnesses,
+      wasLowered,
+      hasLostPast,
+    } = this.#story(student);
     const grade = this.#rightGrade(student);
     const canImprove =
       platform.now < platform.dueFor(student, lab) && (upload?.repaired ?? upload?.failures);
-    if (canImprove) return true;
+    const dependsOnDate = (upload?.time ?? Infinity) > dueOf(lab);
+    if (canImprove || hasLostPast || (lab in platform.moved && dependsOnDate)) return true;
+    // The kit asks before it replaces a lowered entry.
+    if (wasLowered && grades.some((one) => one !== grade)) return true;
     const isLate = platform.daysLate(student, lab) > 0;
     if (isByHand) {
       const since = grades.slice(Math.max(0, gradesBeforeEntry - 1));
@@ -272,23 +317,31 @@ class Assignment {
         hasChanged || (isLate && !platform.deducts && platform.sheet(lab).option === '--export')
       );
     }
-    if (entered === undefined) return false;
     // A tutor's entry hides whether a witness has got its grade, and so can a penalty.
     const isSilent = (one: ModelStudent): boolean =>
-      platform.cell(one, lab).isByHand === true || this.#story(one).hasUnclearPenalty === true;
-    if (lostFiles.some((witnesses) => witnesses.every(isSilent))) return true;
-    const isLowered = platform instanceof ModelCanvas && platform.deducts;
-    // Canvas skips a grade that equals the lowered entry, and an entry of 0 can be a tutor's.
-    const isUnclear = isLate && [grade, 0].includes(platform.score(student, lab));
-    if (isLowered && isUnclear) this.#story(student).hasUnclearPenalty = true;
-    return isLowered && (isUnclear || hasUnclearPenalty === true);
+      platform.cell(one, lab).isByHand === true || this.#story(one).wasLowered === true;
+    return (
+      platform.score(student, lab) !== undefined && witnesses.some((all) => all.every(isSilent))
+    );
   }
 
-  /** The third law: the course file and `--replace` settle each doubt. Only a lowered entry must be deleted first. */
+  /** The third law: the course file, a new download and `--replace` settle each doubt. Only a lowered entry must be deleted first. */
   async #settle(): Promise<void> {
     const [instructor, platform, lab] = [this.#instructor, this.#platform, this.#lab];
     const byHand = platform.students.filter((one) => platform.cell(one, lab).isByHand);
     const others = platform.students.filter((one) => !byHand.includes(one));
+    const settings = (instructor.course['labs'] as Record<string, { due: string }>)[lab];
+    if (settings !== undefined)
+      settings.due = `${new Date(platform.moved[lab] ?? dueOf(lab)).toISOString().slice(0, 16)}Z`;
+    await instructor.grade(lab);
+    this.#listed = [...platform.students];
+    // Each extension on the platform is now in the course file too.
+    const days = (one: ModelStudent): number =>
+      (platform.dueFor(one, lab) - (platform.moved[lab] ?? dueOf(lab))) / DAY_MS;
+    const extensions = Object.fromEntries(
+      platform.students.map((one) => [one.name, { [lab]: days(one) }]),
+    );
+    instructor.course['late'] = { ...(instructor.course['late'] as object), extensions };
     platform.gradesIndividually = true;
     instructor.course['gradedIndividually'] = [lab];
     instructor.course['keep'] = Object.fromEntries(byHand.map(({ name }) => [name, [lab]]));

@@ -1,7 +1,8 @@
 /**
- * A model of Moodle, after the files of a running Moodle 4.5.
+ * A model of Moodle, after the files of a running Moodle 4.5 and 5.3.
  *
  * - A worksheet has the grades before the penalty of Moodle 5, and its import skips a row that is older than the grade.
+ * - That import also skips a 0, as in Moodle 5.3.
  * - An import into the gradebook overrides the assignment, so later worksheets have no grade for that student.
  */
 import {
@@ -63,9 +64,12 @@ export class ModelMoodle extends ModelPlatform {
     const rows = this.students.map((student) => {
       const cell = this.cell(student, lab);
       const delay = this.delayOf(student, lab);
+      const overdue = this.now - this.dueFor(student, lab);
+      const isOverdue = !cell.upload && cell.entered === undefined && overdue > 0;
       const status = [
         cell.upload ? 'Submitted for grading' : 'No submission',
         ...(delay > 0 ? [`${formatDelay(delay)} late`] : []),
+        ...(isOverdue ? [`Assignment is overdue by: ${formatDelay(overdue)}`] : []),
         ...(cell.due ? [`Extension granted until: ${formatTime(cell.due)}`] : []),
       ];
       const isOverridden = this.#overridden.has(cell);
@@ -117,10 +121,11 @@ export class ModelMoodle extends ModelPlatform {
       const student = this.students.find((one) => addressOf(one) === row['Email address']);
       const text = row[this.usesWorksheet ? 'Grade' : headingOf(lab)];
       if (student === undefined || text === undefined) continue;
+      if (this.usesWorksheet && Number(text) === 0) continue;
       const cell = this.cell(student, lab);
-      const grade = text === '' ? undefined : Number(text);
+      const grade = text === '' ? undefined : Number(Number(text).toFixed(2));
       const seenAt = Date.parse(`${row['Last modified (grade)']?.replaceAll(',', '')} UTC`);
-      const isOutdated = this.usesWorksheet && (cell.gradedAt ?? 0) > seenAt + MINUTE_MS;
+      const isOutdated = this.usesWorksheet && (cell.gradedAt ?? 0) > (seenAt || 0) + MINUTE_MS;
       if (!this.usesWorksheet) this.#overridden.add(cell);
       if (grade !== cell.entered && !isOutdated) this.enter(student, lab, grade, false);
     }

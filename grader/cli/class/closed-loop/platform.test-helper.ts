@@ -47,7 +47,7 @@ export interface ModelUpload {
 export interface ModelCell {
   upload?: ModelUpload;
   /** The end of an extension. */
-  due?: number;
+  due?: number | undefined;
   /** The grade as it was entered or imported, before the platform's penalty. */
   entered?: number | undefined;
   gradedAt?: number;
@@ -62,6 +62,8 @@ export abstract class ModelPlatform {
   /** The one group of a lab, if it has one. */
   readonly groups: Partial<Record<ModelLab, readonly ModelStudent[]>> = {};
   gradesIndividually = false;
+  /** The due dates that differ from `dueOf`. */
+  readonly moved: Partial<Record<ModelLab, number>> = {};
   readonly #cells = new Map<string, ModelCell>();
   #lastUpload = 9000;
 
@@ -84,7 +86,7 @@ export abstract class ModelPlatform {
   }
 
   dueFor(student: ModelStudent, lab: ModelLab): number {
-    return this.cell(student, lab).due ?? dueOf(lab);
+    return this.cell(student, lab).due ?? this.moved[lab] ?? dueOf(lab);
   }
 
   /** The time by which the upload is late, in milliseconds; 0 if it is not. */

@@ -26,7 +26,7 @@ describe('an entry', () => {
     expect(await book('--replace', 'ada')).toMatchObject({ code: 0, scores: [18, 14, undefined] });
   });
 
-  it('that a tutor may have restored is a doubt, unless the export is the same download', async () => {
+  it('that a tutor may have restored is a doubt, unless the export is the same', async () => {
     const { instructor, platform, book } = await graded(canvas());
     await book();
     instructor.corrections.push('ada,2A,-10,style');
@@ -35,21 +35,22 @@ describe('an entry', () => {
     expect(again).toMatchObject({ code: 0, file: saying('ada,A,18') });
     platform.import('2A', again.file);
     platform.enter(ada, '2A', 20, true);
-    expect(await book()).toMatchObject({
-      code: 3,
-      text: saying('an earlier entry'),
-      scores: [20, 16, undefined],
-    });
+    platform.enter(ada, '2B', 7, true);
+    for (const _ of ['first', 'again'])
+      expect(await book()).toMatchObject({
+        code: 3,
+        text: saying('20.00 there, 18 before'),
+        scores: [20, 16, undefined],
+      });
   });
 
-  it('from a file that is imported only after a newer one was written is a doubt', async () => {
+  it('from a file that is imported only after a newer one was written is still its own', async () => {
     const { instructor, platform, book } = await graded(canvas());
     const { file } = await instructor.write('2A');
     instructor.corrections.push('ada,2A,-10,style');
     await instructor.write('2A');
     platform.import('2A', file);
-    expect(await book()).toMatchObject({ code: 3, scores: [20, 16, undefined] });
-    expect(await book('--replace', 'ada')).toMatchObject({ code: 0, scores: [18, 16, undefined] });
+    expect(await book()).toMatchObject({ code: 0, scores: [18, 16, undefined] });
   });
 
   it('is safe from an old export, and from results that do not continue its own', async () => {
@@ -172,7 +173,7 @@ describe('a list of times', () => {
     await book();
     expect(await bookAlone()).toMatchObject({
       code: 0,
-      text: saying('late.csv of 2026-10-08 in term.json'),
+      text: saying('late.csv in term.json'),
     });
     platform.submit(bob, '2A', 0);
     await instructor.grade('2A');
@@ -255,17 +256,21 @@ describe('the late policy', () => {
     expect((await book()).scores[1]).toBe(grade);
   });
 
-  it('of the platform lowers an entry without a doubt, and the kit still updates it', async () => {
+  it('of the platform lowers an entry without a doubt, until the grade changes', async () => {
     const { instructor, platform, book } = await graded(canvas(true), { late: 'platform' });
     instructor.course['keep'] = { cyd: ['2A'] };
     await book();
     expect(await book()).toMatchObject({ code: 0, scores: [20, 16, undefined] });
     instructor.corrections.push('bob,2A,-10,style');
-    expect(await book()).toMatchObject({ code: 0, scores: [20, 14, undefined] });
+    expect(await book()).toMatchObject({
+      code: 3,
+      text: saying('16.00 there, 20 imported, 18 here'),
+    });
+    expect(await book('--replace', 'bob')).toMatchObject({ code: 0, scores: [20, 14, undefined] });
     instructor.corrections.push('bob,2A,-20,no tests');
     expect(await book()).toMatchObject({ code: 3, text: saying('Canvas skips such a grade') });
     platform.enter(bob, '2A', undefined, true);
-    expect(await book()).toMatchObject({ code: 0, scores: [20, 10, undefined] });
+    expect(await book('--replace', 'bob')).toMatchObject({ code: 0, scores: [20, 10, undefined] });
   });
 
   it('of the platform is a doubt until it is switched on', async () => {
@@ -288,7 +293,7 @@ describe('the late policy', () => {
       scores: [20, 12, undefined],
     });
     instructor.course['late'] = { by: 'platform', ...OWN_POLICY };
-    expect(await book()).toMatchObject({ code: 0, scores: [20, 16, undefined] });
+    expect(await book('--replace', 'bob')).toMatchObject({ code: 0, scores: [20, 16, undefined] });
   });
 
   it('of Moodle needs the worksheet, whose comment says that the penalty follows', async () => {
