@@ -181,7 +181,7 @@ function keepsComments(
   );
   if (mayReopen && changes.some(({ isNew }) => isNew)) {
     facts.state(
-      'The file has no comments, because with automatic attempts they erase a new grade. If the assignment has one attempt, or you grant them manually, add "moodleAttempts: manual" to the course file.',
+      'The file has no comments, because with automatic attempts they erase a new grade. If the assignment has one attempt, or you grant them manually, add "moodleAttempts: manual" to the course file. Otherwise return them with --to moodle-feedback.',
     );
     return false;
   }

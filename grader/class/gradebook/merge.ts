@@ -33,44 +33,41 @@ export function isOfPerson({ entry, own, isReplaced }: StoredCell): boolean {
 /**
  * Returns the origin of each entry of a column.
  *
- * A cell can still have its old entry although the kit has written a new grade. Either nobody has imported that file, or
- * a tutor has restored the entry. The other cells of the file are witnesses for that.
+ * A cell can still have its old entry although the kit has written a new grade. That is a doubt, because a tutor may have
+ * restored the entry, unless the export shows that nobody has imported the file.
  *
- * @param isSameFile - True if the kit has filled this very export last. It then shows nothing about the import.
+ * @param isSameFile - True if the kit has filled this very export last.
  */
 export function traceEntries(
   cells: readonly ShownCell[],
   isSameFile: boolean,
 ): readonly TracedEntry[] {
-  const waiting = cells.filter((cell) => cell.stored.since !== undefined && !isHidden(cell));
-  const lastImported = waiting
-    .filter(({ entry, stored }) => plainEntry(entry) === `${stored.written?.at(-1)}`)
-    .reduce((last, { stored }) => Math.max(last, stored.since ?? 0), 0);
-  // A new attempt in Moodle begins with an empty cell, whatever was imported.
-  const leftOut = waiting.filter(
-    ({ entry, stored, upload }) =>
-      ['', stored.entry].includes(plainEntry(entry)) && upload === (stored.upload ?? upload),
-  );
+  const witnesses = witnessesOfNoImport(cells);
   return cells.map((cell) => {
     const { entry, stored, upload } = cell;
-    const isImported = (stored.since ?? Infinity) <= lastImported;
     // Canvas changes the entries of partners together.
-    const isRefuted = leftOut.some(
-      (other) => other !== cell && (upload === '' || other.upload !== upload),
+    const hasWitness = witnesses.some(
+      (one) => one !== cell && (upload === '' || one.upload !== upload),
     );
-    if (isHidden(cell)) return traceHidden(cell, isImported || !isRefuted);
-    if (plainEntry(entry) !== stored.entry)
-      return traceEntry(cell, isImported ? afterImport(stored) : stored);
+    if (isHidden(cell)) return traceHidden(cell, !hasWitness);
     // Each import changes the time of grading in Moodle's worksheet.
-    const hasTimes = entry.changedAt !== undefined && stored.changedAt !== undefined;
-    const mayBeRestored = hasTimes
-      ? entry.changedAt !== stored.changedAt
-      : !(isSameFile || isRefuted || stored.isReplaced);
-    if (!isImported) return traceEntry(cell, mayBeRestored ? afterImport(stored) : stored);
-    // The platform can lower the new grade to the old entry.
-    const lowered = withOtherEntry(cell, stored);
-    return traceEntry(cell, lowered.own === undefined ? afterImport(stored) : lowered);
+    const isUntouched = entry.changedAt !== undefined && entry.changedAt === stored.changedAt;
+    const mayBeRestored =
+      plainEntry(entry) === stored.entry && !(isSameFile || hasWitness || isUntouched);
+    return traceEntry(cell, mayBeRestored && stored.entry !== '' ? afterImport(stored) : stored);
   });
+}
+
+/** Returns the cells of the kit's last file that still have their old entries, unless one has its new grade. */
+function witnessesOfNoImport(cells: readonly ShownCell[]): readonly ShownCell[] {
+  const inFile = cells.filter((cell) => cell.stored.isInLastFile && !isHidden(cell));
+  if (inFile.some(({ entry, stored }) => plainEntry(entry) === `${stored.written?.at(-1)}`))
+    return [];
+  // A new attempt in Moodle begins with an empty cell, whatever was imported.
+  return inFile.filter(
+    ({ entry, stored, upload }) =>
+      plainEntry(entry) === stored.entry && upload === (stored.upload ?? upload),
+  );
 }
 
 /** True for the empty cell of a reopened attempt. A tutor may have entered 0, and then allowed another attempt. */
@@ -191,15 +188,10 @@ export interface DecidedCell extends ShownCell, TracedEntry {
   readonly results: readonly string[];
 }
 
-/**
- * Returns what the term keeps of a cell.
- *
- * @param file - The number of the file to import. Later files have higher ones.
- */
-export function rememberCell(decided: DecidedCell, file: number): StoredCell {
+/** Returns what the term keeps of a cell after the kit has written a file to import. */
+export function rememberCell(decided: DecidedCell): StoredCell {
   const { entry, origin, cell, upload } = decided;
-  // A cell that this file lacks can no longer be a witness.
-  const { since, ...known } = decided.known;
+  const { isInLastFile: _, ...known } = decided.known;
   if (cell.kind === 'doubt') return known;
   const seen = {
     ...known,
@@ -220,6 +212,6 @@ export function rememberCell(decided: DecidedCell, file: number): StoredCell {
     ...(isReplaced && { isReplaced }),
     written: isAgain ? written : [...written, cell.grade],
     upload: isAgain ? (known.upload ?? upload) : upload,
-    since: (isAgain && since) || file,
+    isInLastFile: true,
   };
 }

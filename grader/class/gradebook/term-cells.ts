@@ -124,11 +124,14 @@ export class TermCells {
         const seen = traced.map(({ stored, known }) => (isOfPerson(known) ? known : stored));
         return this.#replace(old, [...seen, ...others]);
       }
-      const number = 1 + old.cells.reduce((last, { since = 0 }) => Math.max(last, since), 0);
       const cells = traced.flatMap((one, at) =>
-        decided[at] ? rememberCell({ ...one, cell: decided[at] }, number) : [],
+        decided[at] ? rememberCell({ ...one, cell: decided[at] }) : [],
       );
-      this.#replace(old, [...cells, ...others.map(({ since: _, ...cell }) => cell)], file.hash);
+      this.#replace(
+        old,
+        [...cells, ...others.map(({ isInLastFile: _, ...cell }) => cell)],
+        file.hash,
+      );
     });
     // If a late upload still has its whole grade, the platform deducts nothing.
     const isOff =

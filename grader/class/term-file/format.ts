@@ -87,8 +87,8 @@ const CELL = v.strictObject({
   isReplaced: optional(flag),
   /** The grades that the kit has written since `entry`, in their order. */
   written: optional(v.array(number)),
-  /** The number of the first file to import that had the last of these, if all later files have it too. */
-  since: optional(COUNT),
+  /** Set if the kit's last file to import had the last of these. */
+  isInLastFile: optional(flag),
   /** The student's upload when the kit wrote that grade: its files on Canvas, or its time in Moodle's worksheet. */
   upload: optional(text),
   /** The kit's earlier grades, and the entries that it has replaced. */

@@ -104,7 +104,7 @@ function upgradeCell(old: v.InferOutput<typeof OLD_CELL>, lastFile: number): Sto
     ...(isLowered && { grade: cell.own }),
     ...(gradedAt !== undefined && { changedAt: gradedAt }),
     ...(written.length > 0 && { written: written.map(({ grade }) => grade) }),
-    ...(files.includes(lastFile) && { since: 1 + Math.min(...files) }),
+    ...(files.includes(lastFile) && { isInLastFile: true }),
   };
 }
 

@@ -69,8 +69,11 @@ function writeWorksheet(term: Term, zip: string, entries: Entries): void {
     'Identifier,Full name,Email address,Status,Grade,Maximum grade,Last modified (submission)';
   const rows = NAMES.map((name, at) => {
     const extension = extensionOf(zip, at);
-    const status = `Submitted for grading${extension ? ` - Extension granted until: ${extension}` : ''}`;
     const time = DOWNLOADS[zip]?.[at]?.time ?? '-';
+    const status =
+      time === '-'
+        ? `No submission - Assignment is overdue by: ${zip === 'first.zip' ? 6 : 7} days`
+        : `Submitted for grading${extension ? ` - Extension granted until: ${extension}` : ''}`;
     return `Participant ${number}0${at},${name},${loginOf(name)}@example.edu,${status},${entries[lab]?.[at]},20.00,${time}`;
   });
   term.write(`sheet-${lab}.csv`, [head, ...rows].join('\n'));
@@ -151,7 +154,7 @@ async function followGuide(platform: string): Promise<void> {
   }
   expect(entries).toEqual({ '2A': ['16', '20', '0', '18'], '2B': ['20', '0', '18', '0'] });
   const flags = new Set(commands.join(' ').match(/--\w+/g));
-  expect([commands.length, flags.size]).toEqual([6, 4]);
+  expect([commands.length, flags.size]).toEqual([6, isCanvas ? 5 : 4]);
   if (isCanvas) return;
   const { stdout } = run(['class', 'gradebook', '--lab', '2A', '--student', 'Bob Marsh']);
   expectQuote({ page, after: 'If Bob asks' }, stdout);

@@ -2,7 +2,7 @@
  * Finds the gradings that the lists of `--submitted` and `--worksheet` are about, and adds them to the term's lists.
  *
  * The order of the lists decides nothing. A list belongs to the gradings that its participant numbers, the name of its
- * assignment or the name of its file point to. If it has none of these, its times decide.
+ * assignment or the name of its file point to. If it has none of these, it must be the only choice.
  */
 import { basename } from 'node:path';
 import { ClassError } from '../../class-error.ts';
@@ -15,7 +15,6 @@ import type { TimeList, TimeRow } from '../../lists/time-list.ts';
 import type { StoredList } from '../../term-file/format.ts';
 import { describeStored, isSameList, storedListOf, withLists } from '../../term-file/lists.ts';
 import { hasClock } from '../../times.ts';
-import { minuteOf } from '../../uploads/uploads.ts';
 import type { Facts } from '../facts.ts';
 import type { GradedClass } from '../grading.ts';
 import { namesAnyLab, namesLab, type WantedColumn } from '../targets.ts';
@@ -179,7 +178,7 @@ function assignParts(
   const unnamed = others.filter(
     (part) => !isDated(part) && isAlone(part) && part.rows.some(hasTime),
   );
-  const all = [...named, ...dated, ...assignByTimes(unnamed, context)];
+  const all = [...named, ...dated, ...assignUnnamed(unnamed, context)];
 
   for (const part of parts) {
     const labs = all.flatMap(({ rows, gradings }) => (rows === part.rows ? gradings : []));
@@ -229,40 +228,18 @@ function hasTime({ submitted }: TimeRow): boolean {
 }
 
 /**
- * Assigns the lists that say nothing about their lab. They all count if the returned labs have one due date. Otherwise
- * each due date needs one list, which begins before the next due date, and ends before the next list does.
+ * Assigns the lists that say nothing about their lab. They count if all labs have one due date, and a single list also if
+ * the returned labs have.
  */
-function assignByTimes(parts: readonly ListPart[], context: ListContext): readonly AssignedPart[] {
+function assignUnnamed(parts: readonly ListPart[], context: ListContext): readonly AssignedPart[] {
   const { gradings, selected } = context;
-  const duesOf = (some: readonly GradedClass[]): readonly number[] =>
-    [...new Set(some.map((one) => dueOf(one, context)))].sort((one, other) => one - other);
-  const dues = duesOf(gradings);
   const returned = gradings.filter(({ labs }) => labs.some((lab) => selected.includes(lab)));
-  const isForReturned = dues.length === 1 || (parts.length === 1 && duesOf(returned).length === 1);
-  if (parts.length === 0 || isForReturned) {
-    const [due] = duesOf(returned);
-    return parts.map((part) => ({
-      ...part,
-      gradings: gradings.filter((one) => dueOf(one, context) === due),
-    }));
-  }
-  const spans = parts
-    .map((part) => {
-      const times = part.rows.filter(hasTime).map((row) => minuteOf(row.submitted) * MINUTE_MS);
-      times.sort((one, other) => one - other);
-      return { part, first: times[0] ?? 0, last: times.at(-1) ?? 0 };
-    })
-    .sort((one, other) => one.first - other.first);
-  const isClear = spans.every(({ first, last }, at) => {
-    const next = spans[at + 1];
-    return next === undefined || (first < (dues[at + 1] ?? 0) && last < next.last);
-  });
-  if (isClear && spans.length === dues.length) {
-    return spans.map(({ part }, at) => ({
-      ...part,
-      gradings: gradings.filter((one) => dueOf(one, context) === dues[at]),
-    }));
-  }
+  const [due, other] = new Set(
+    (parts.length > 1 ? gradings : returned).map((one) => dueOf(one, context)),
+  );
+  const own = gradings.filter((one) => dueOf(one, context) === due);
+  if (other === undefined || parts.length === 0)
+    return parts.map((part) => ({ ...part, gradings: own }));
   throw new ClassError(
     `cannot tell which lab the times of ${parts.map(describePart).join(' and ')} are for; put the lab into the name of each file or assignment, as in times-${selected[0]}.csv`,
   );
