@@ -33,7 +33,8 @@ export function doubtAboutAbsence(
   if (now < endOf(deadline)) return STILL_OPEN;
   if (grading === undefined) return doubt;
   const provenAt = Math.min(now, Math.max(grading.downloadedAt ?? -Infinity, ...listed));
-  if (provenAt >= endOf(latest)) return null;
+  // Without a due date, any stated time will do.
+  if (provenAt > -Infinity && provenAt >= endOf(latest)) return null;
   return (
     doubt ?? {
       cause:

@@ -121,6 +121,8 @@ export function decideCell(
   const canHandIn = points === STILL_OPEN;
   const hasNothing = isAbsent(labs) && (canHandIn || !isDoubt(points));
   const kept = { column, kind: 'kept', entry: text, grade: canHandIn ? null : 0 } as const;
+  if (isExempt(text) && origin.kind === 'earlier' && !entry.isKept)
+    return { column, ...doubtEarlier(text, origin) };
   if (isExempt(text) || entry.isKept) return { column, kind: 'kept', entry: text };
   // A student without an upload keeps an entry by hand.
   const lacksGrade = hasNothing || canHandIn || (isAbsent(labs) && isUnprovenZero(points));
@@ -184,7 +186,7 @@ function mergeGrade(present: PresentGrade, entry: CellEntry): CellOutcome {
   const { text, origin = UNKNOWN_ORIGIN, lineage = 'same', penalty } = entry;
   const written: CellOutcome = { kind: 'new', grade };
   if (origin.kind === 'earlier') {
-    // To write the very grade that the term has seen loses nothing.
+    // Whether the file is old or somebody has deleted the entry, this grade is right.
     return text === '' && origin.seen === `${grade}` ? written : doubtEarlier(text, origin);
   }
   const isUndisputed = 'grade' in origin && origin.grade === grade;

@@ -25,7 +25,7 @@ import { afterCorrections, assignCorrections } from './corrections.ts';
 import { STILL_OPEN } from './doubt.ts';
 import type { Facts } from './facts.ts';
 import type { GradedClass } from './grading.ts';
-import { type DueDates, readDueDates, readExtensions } from './late/due-dates.ts';
+import { type DueDates, NO_DUE_DATE, readDueDates, readExtensions } from './late/due-dates.ts';
 import { afterLateDays, type StudentCalendar } from './late/late.ts';
 import type { LatePolicy } from './late/late-policy.ts';
 import { termListsOf } from './late/listed-times.ts';
@@ -161,14 +161,6 @@ interface TermContext {
   /** The points for a full score in each lab, for the students without results. */
   readonly possible: ReadonlyMap<string, number>;
 }
-
-/** A lab without a due date can still have an extension on the platform. Its zone is the last one to end a day. */
-const NO_DUE_DATE = {
-  text: '2000-01-01 23:59',
-  zone: '-12:00',
-  time: -Infinity,
-  deadline: (): number => -Infinity,
-};
 
 function possiblePoints(lab: string, students: readonly Student[], scoring: Scoring): number {
   for (const work of students.flatMap(({ works }) => works)) {

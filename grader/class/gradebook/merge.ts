@@ -45,6 +45,11 @@ export function traceEntries(
   const witnesses = witnessesOfNoImport(cells);
   return cells.map((cell) => {
     const { entry, stored, upload } = cell;
+    if (isReplacementUndone(cell)) {
+      const { isReplaced: _, grade: __, ...known } = stored;
+      const kind = isHidden(cell) ? 'hidden' : 'other';
+      return { origin: { kind, entry: known.entry, grade: undefined }, known };
+    }
     // Canvas changes the entries of partners together.
     const hasWitness = witnesses.some(
       (one) => one !== cell && (upload === '' || one.upload !== upload),
@@ -58,6 +63,14 @@ export function traceEntries(
   });
 }
 
+/** True if a cell is as it was before `--replace`, and this command does not repeat that. It may have been a mistake. */
+function isReplacementUndone(cell: ShownCell): boolean {
+  const { entry, stored } = cell;
+  if (!stored.isReplaced || stored.written === undefined || entry.isReplaced) return false;
+  // The import would have opened yet another attempt, or would show.
+  return isHidden(cell) ? entry.changedAt === stored.changedAt : plainEntry(entry) === stored.entry;
+}
+
 /** Returns the cells of the kit's last file that still have their old entries, unless one has its new grade. */
 function witnessesOfNoImport(cells: readonly ShownCell[]): readonly ShownCell[] {
   const inFile = cells.filter((cell) => cell.stored.isInLastFile && !isHidden(cell));
@@ -66,7 +79,9 @@ function witnessesOfNoImport(cells: readonly ShownCell[]): readonly ShownCell[] 
   // A new attempt in Moodle begins with an empty cell, whatever was imported.
   return inFile.filter(
     ({ entry, stored, upload }) =>
-      plainEntry(entry) === stored.entry && upload === (stored.upload ?? upload),
+      plainEntry(entry) === stored.entry &&
+      upload === (stored.upload ?? upload) &&
+      entry.changedAt === (stored.changedAt ?? entry.changedAt),
   );
 }
 
@@ -77,7 +92,6 @@ function isHidden({ entry }: ShownCell): boolean {
 
 /** @param isImported - False if another cell shows that nobody has imported the kit's last file. */
 function traceHidden({ entry, stored }: ShownCell, isImported: boolean): TracedEntry {
-  // An import would have opened yet another attempt, or would show.
   if (stored.isReplaced && entry.changedAt === stored.changedAt)
     return { origin: { kind: 'replaced' }, known: stored };
   const { grade: _, ...withoutGrade } = stored;
@@ -93,15 +107,14 @@ function afterImport(stored: StoredCell): StoredCell {
 }
 
 /**
- * Returns a cell with a new entry. The kit's other grades become former entries.
+ * Returns a cell with a new entry. The one before, and the kit's other grades, become former entries.
  *
  * @param own - The kit's grade that the entry is from, if any.
  */
 function withEntry(stored: StoredCell, entry: string, own?: number): StoredCell {
   const { person, grade, results, written = [], former = [] } = stored;
-  const before = isOfPerson(stored) ? [] : [stored.entry];
   const others = written.filter((one) => one !== own).map(String);
-  const all = [...new Set([...former, ...before, ...others])].filter(
+  const all = [...new Set([...former, stored.entry, ...others])].filter(
     (one) => one !== '' && one !== entry,
   );
   return {
@@ -131,7 +144,10 @@ function traceEntry(cell: ShownCell, stored: StoredCell): TracedEntry {
   }
   // Either the file is old, or somebody has undone a change.
   const lacksLowered = text === `${own}` && cell.mayBeLowered;
-  const isOutdated = text === '' ? isOfPerson(stored) : former.includes(text) || lacksLowered;
+  // The platform can lower a new grade to the number of a former entry.
+  const mayBeNew = cell.mayBeLowered && written.some((grade) => grade > Number(text));
+  const isFormer = (former.includes(text) || lacksLowered) && !mayBeNew;
+  const isOutdated = text === '' ? isOfPerson(stored) : isFormer;
   if (isOutdated && !cell.entry.isReplaced)
     return { origin: { kind: 'earlier', seen: stored.entry }, known: stored };
   if (isOutdated)

@@ -65,6 +65,8 @@ const DOWNLOAD = v.strictObject({
   file: text,
   /** The time that the instructor has stated for it. */
   time: v.nullable(time),
+  /** The hash of an archive, if that time was `now`. */
+  content: optional(text),
   labs: texts,
   /** The hash of its results. */
   results: text,
@@ -91,7 +93,7 @@ const CELL = v.strictObject({
   isInLastFile: optional(flag),
   /** The student's upload when the kit wrote that grade: its files on Canvas, or its time in Moodle's worksheet. */
   upload: optional(text),
-  /** The kit's earlier grades, and the entries that it has replaced. */
+  /** The entries before `entry`, and the kit's earlier grades. */
   former: optional(texts),
   /** The hashes of the results behind the kit's grades. */
   results: optional(texts),

@@ -4,7 +4,8 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { foldersAround } from '../../output/places.ts';
 import { TERM_FILE } from '../../output/term-files.ts';
 import { ClassError } from '../class-error.ts';
-import type { LinkedResults } from '../term.ts';
+import type { ResultsDirectory } from '../directory.ts';
+import { type LinkedResults, termHashOf } from '../term.ts';
 import type { TermFacts } from './format.ts';
 
 /** Returns the folder with the `term.json` of some results; `undefined` if there is none. */
@@ -44,10 +45,23 @@ export function labsOfTerm({ downloads, lists, columns }: TermFacts): ReadonlySe
   return new Set([...downloads, ...lists, ...columns].flatMap(({ labs }) => labs));
 }
 
-/** True if a finished grading has stored facts, and these are not among the term's. */
-export function hasLostFacts({ path, manifest }: LinkedResults, facts: TermFacts): boolean {
-  if (manifest.term === null || !existsSync(join(path, 'grades.csv'))) return false;
-  return labsOfTerm(facts).isDisjointFrom(new Set(manifest.labs.map(({ id }) => id)));
+/** Returns the finished gradings whose facts the term lacks. A file from a backup can have only those of earlier results. */
+export async function withLostFacts(
+  directories: readonly ResultsDirectory[],
+  facts: TermFacts,
+): Promise<ResultsDirectory[]> {
+  const isKnown = (hash: string): boolean =>
+    facts.downloads.some(({ results }) => hash.startsWith(results));
+  const lost: ResultsDirectory[] = [];
+  for (const directory of directories) {
+    const { term, labs, replaces } = directory.manifest;
+    if (term === null || !existsSync(join(directory.path, 'grades.csv'))) continue;
+    const isOutdated =
+      replaces.some(({ hash }) => isKnown(hash)) && !isKnown(await termHashOf(directory));
+    if (isOutdated || labsOfTerm(facts).isDisjointFrom(new Set(labs.map(({ id }) => id))))
+      lost.push(directory);
+  }
+  return lost;
 }
 
 export function lostFacts({ path, manifest }: LinkedResults): ClassError {

@@ -23,7 +23,7 @@ export async function readTermFacts(term: string): Promise<TermFacts> {
   if (!existsSync(file)) return NO_FACTS;
   const refuse = (problem: string): ClassError =>
     new ClassError(
-      `${file} is damaged (${visible(problem)}); correct or restore it. If you cannot, delete it, and repeat the command for the next step`,
+      `${file} is damaged (${visible(problem)}); correct or restore it. If you cannot, delete it, and run class gradebook with --forget ${TERM_FILE}`,
     );
   let document: unknown;
   try {

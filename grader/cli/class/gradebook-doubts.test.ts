@@ -101,8 +101,8 @@ Points Possible,,,,,20,20
     [[['Quiz', '8', 'Dec 5']], 3, undefined],
     // A later due date on the platform counts.
     [[['Raft 2A', '4', 'Dec 3']], 0, 18],
-    // Canvas marks the upload as late, but the course allows more time.
-    [[['Raft 2A', '1', 'Nov 29']], 0, 18],
+    // An earlier one is no extension, so one of the two dates is a mistake.
+    [[['Raft 2A', '1', 'Nov 29']], 3, undefined],
   ])('the report %j gives the exit code %d', async (rows, code, grade) => {
     const outcome = await gradebook(report(...rows));
     expect([outcome.code, outcome.grades['eve']], outcome.text).toEqual([code, grade]);

@@ -6,7 +6,7 @@ import type { GradedClass } from '../../class/gradebook/grading.ts';
 import { termHashesOf } from '../../class/term.ts';
 import type { StoredDownload, StoredList, TermFacts } from '../../class/term-file/format.ts';
 import { describeStored } from '../../class/term-file/lists.ts';
-import { hasLostFacts, lostFacts } from '../../class/term-file/place.ts';
+import { lostFacts, withLostFacts } from '../../class/term-file/place.ts';
 import { statedTime, storedDownload } from '../../class/term-file/record-grading.ts';
 import { TERM_FILE } from '../../output/term-files.ts';
 import { UsageError } from '../command-line.ts';
@@ -34,7 +34,7 @@ export async function withoutLoss(
   directories: readonly ResultsDirectory[],
   { forget = [] }: GradebookOptions,
 ): Promise<TermFacts> {
-  const lost = directories.filter((one) => hasLostFacts(one, facts));
+  const lost = await withLostFacts(directories, facts);
   const isForgotten = forget.some(isTermFile);
   if (lost[0] !== undefined && !isForgotten) throw lostFacts(lost[0]);
   if (lost.length === 0 && isForgotten)

@@ -36,7 +36,7 @@ it.each([
   [
     ['a.csv', FIRST],
     ['b.csv', SECOND],
-    [0, '170'],
+    [2, undefined],
   ],
   [
     ['times_2A.csv', FIRST],

@@ -126,7 +126,7 @@ it.each(['Reopened - 1 day 9 hours late -  - ', 'Erneut geöffnet -  - '])(
       expect.stringMatching(/hides the entry.*\n.*Ada.*: hidden, 100 here/),
     ]);
     expect((await fill('--replace', 'Ada')).table).toMatchObject([{ Grade: '100' }]);
-    expect((await fill()).table).toMatchObject([{ Grade: '100' }]);
+    expect((await fill()).table).toEqual([]);
     expect(text).toMatch(/has only the student's latest one\.\n.*Dee/);
   },
 );

@@ -8,7 +8,12 @@ import { realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ResultsDirectory } from '../../class/directory.ts';
 import { NO_FACTS, type TermFacts } from '../../class/term-file/format.ts';
-import { hasLostFacts, labsOfTerm, lostFacts, termOfResults } from '../../class/term-file/place.ts';
+import {
+  labsOfTerm,
+  lostFacts,
+  termOfResults,
+  withLostFacts,
+} from '../../class/term-file/place.ts';
 import { type OwnedTerm, ownTerm, readTermFacts } from '../../class/term-file/store.ts';
 import { TERM_FILE } from '../../output/term-files.ts';
 import { UsageError } from '../command-line.ts';
@@ -90,6 +95,6 @@ export async function requireFacts(
 ): Promise<void> {
   if (directories.length === 0) return;
   const facts = await readTerms(termFolders(directories, courseFile));
-  const lost = directories.find((one) => hasLostFacts(one, facts));
+  const [lost] = await withLostFacts(directories, facts);
   if (lost !== undefined) throw lostFacts(lost);
 }

@@ -17,6 +17,7 @@ import { courseFileFrom } from '../common/course.ts';
 import { linkKit } from '../common/link-kit.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
+import type { StatedTime } from './downloaded.ts';
 
 /** The exit code if some submissions could not be read or, with `--check`, cannot run. */
 export const UNREADABLE = 3;
@@ -27,8 +28,7 @@ export type GradingChoice = Omit<
   'programs' | 'kit' | 'skeleton' | 'reference' | 'now' | 'print' | 'courseFile' | 'termFolder'
 > &
   Pick<GradedDownload, 'worksheet'> & {
-    /** The time of `--downloaded`, in milliseconds. */
-    readonly downloadedAt: number | undefined;
+    readonly downloadedAt: StatedTime | undefined;
   };
 
 /** Grades a class, prints a summary that names each submission without a grade, and sets the exit code. */
@@ -87,9 +87,14 @@ async function conclude(
   const { heading, faults, postponed, absent, unreadable, remarks, isPartial } = outcome;
   const term = termOf(choice, course);
   if (term !== undefined) {
-    const time = isPartial ? undefined : downloadedAt;
-    const download = { results: out, download: folder, time, isWholeClass: earlier?.isWholeClass };
-    await recordGrading(term, { ...download, worksheet }, course?.course);
+    const download = { results: out, download: folder, isWholeClass: earlier?.isWholeClass };
+    const graded = { ...download, ...(!isPartial && downloadedAt), worksheet };
+    const first = await recordGrading(term, graded, course?.course);
+    if (first !== null) {
+      print([
+        `${folder} is the same file as before, so it keeps its time of ${first.slice(0, 16).replace('T', ' ')} UTC. If you have downloaded it again, state the new time with --downloaded <time>.`,
+      ]);
+    }
   }
   if (course !== null) await linkKit(dirname(course.course.file));
   if (isPartial && downloadedAt !== undefined)

@@ -41,6 +41,12 @@ function manifest(stored: string): string {
   return JSON.stringify(others);
 }
 
+/** The fields that the upgrade of a manifest adds. Only 0.17.0 with a course file had a `term.json`. */
+function termLinks(manifest: unknown) {
+  const { kit, courseFile } = Object(manifest);
+  return kit === '0.17.0' && courseFile ? { term: '..' } : { term: null, isFinal: true };
+}
+
 describe.each([
   { release: '0.4.0', schedule: 2, grades: 2 },
   { release: '0.5.0', schedule: 3, grades: 2 },
@@ -87,7 +93,8 @@ describe.each([
     const upgraded = { ...Object(stored[0]), version: expect.any(Number) };
     // The upgrade of results adds fields.
     if (again === results) expect(head).toMatchObject(upgraded);
-    else expect(head).toEqual(upgraded);
+    else if (!file.endsWith('manifest.json')) expect(head).toEqual(upgraded);
+    else expect(head).toEqual({ ...upgraded, ...termLinks(stored[0]) });
   });
 
   describe('the course file', () => {

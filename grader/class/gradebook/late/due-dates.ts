@@ -193,3 +193,11 @@ export function ownDueDate(
   };
   return { deadline, latest: NEVER, doubt, extension };
 }
+
+/** A lab without a due date can still have an extension on the platform. Its zone is the last one to end a day. */
+export const NO_DUE_DATE: DueDate = {
+  text: '2000-01-01 23:59',
+  zone: '-12:00',
+  time: -Infinity,
+  deadline: (): number => -Infinity,
+};

@@ -50,8 +50,7 @@ export function termListsOf(
     .filter(({ gradings }) => gradings.length > 0)
     .map(({ list, rows, gradings }) => {
       const labs = [...new Set(gradings.flatMap((one) => one.labs))];
-      const due = context.dates.get(labs[0] ?? '');
-      const time = due && worksheetTime(rows, due);
+      const time = worksheetTime(rows, context.dates.get(labs[0] ?? ''));
       return { list, gradings, stored: storedListOf(list, { rows, labs, time }) };
     });
   const all = withLists(

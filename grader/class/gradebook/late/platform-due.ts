@@ -15,6 +15,7 @@ import { deadlineAt, NEVER } from './deadline.ts';
 import {
   type DueDate,
   type Extension,
+  NO_DUE_DATE,
   type OwnDueDate,
   ownDueDate,
   readOwnDue,
@@ -50,9 +51,10 @@ function writtenClassDate(rows: readonly TimeRow[], due: DueDate): ClassDueDate 
   const count = (text: string): number =>
     new Set(rowsWith(text).map(({ submitted, line }) => submitted ?? line)).size;
   const [text] = texts.sort((one, other) => count(other) - count(one));
-  if (text === undefined || count(text) < 2) return null;
+  if (text === undefined) return null;
   const time = readOwnDue(text, due);
-  return Number.isNaN(time) ? null : { earliest: time, latest: time, text };
+  const mayBeExtension = time > due.time && count(text) < 2;
+  return mayBeExtension || Number.isNaN(time) ? null : { earliest: time, latest: time, text };
 }
 
 /** A list shows no seconds, and so the due date can lack them too. */
@@ -78,10 +80,13 @@ function dateByStatus(row: TimeWithStatus, due: DueDate): ClassDueDate | null {
 
 /**
  * Returns a time before which a worksheet cannot have been made, as its statuses `overdue by` prove. It is `undefined`
- * if it has none that counts from a known date.
+ * if it has none.
  */
-export function worksheetTime(rows: readonly TimeRow[], due: DueDate): string | undefined {
-  const classDue = Math.min(due.time, otherClassDate(rows, due)?.earliest ?? Infinity);
+export function worksheetTime(rows: readonly TimeRow[], due = NO_DUE_DATE): string | undefined {
+  const classDue =
+    due === NO_DUE_DATE
+      ? clockOf(due.text)
+      : Math.min(due.time, otherClassDate(rows, due)?.earliest ?? Infinity);
   const times = rows.flatMap(({ overdue, dues: [own] = [] }) =>
     overdue === undefined ? [] : (own === undefined ? classDue : readOwnDue(own, due)) + overdue,
   );
@@ -166,7 +171,7 @@ function describeDates({ earliest, latest }: ClassDueDate, due: DueDate): string
 const OTHER_CLASS_DATE: Doubt = {
   cause: 'The platform has another due date for the class than the course file.',
   remedy:
-    'Write "due" in the course file as the platform shows it to you, with the zone of your profile. If the date on the platform is the wrong one, change it there, and name a new list.',
+    'Write "due" in the course file as the platform shows it to you, with the zone of your profile. If the date on the platform is the wrong one, change it there, and name a new list. If only these students have that date, add their extra days to "extensions" in the late policy.',
 };
 
 const RETURNED_LIST: Doubt = {

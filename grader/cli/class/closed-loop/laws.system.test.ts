@@ -108,7 +108,7 @@ const FAULTS: Readonly<Record<string, readonly [() => unknown, LoopStory, string
     'a wrong cell',
   ],
   'does not miss its term.json': [
-    () => vi.spyOn(place, 'hasLostFacts').mockReturnValue(false),
+    () => vi.spyOn(place, 'withLostFacts').mockResolvedValue([]),
     { events: [], last: { mishap: 'loss' } },
     'an unnoticed loss',
   ],

@@ -31,6 +31,37 @@ describe('the 0 of a missing student', () => {
     expect(await instructor.write('2A')).toMatchObject({ code: 3, waiting: ['cyd'] });
   });
 
+  it('does not follow from a repeated "now" for an old archive', async () => {
+    const { instructor, platform, book } = await graded(canvas(true));
+    const download = { ...instructor.download('2A'), time: 'now' };
+    await instructor.grade('2A', download);
+    platform.now += 3 * DAY_MS;
+    expect((await instructor.grade('2A', download)).text).toContain('it keeps its time of');
+    expect((await book()).code).toBe(3);
+    await instructor.grade('2A', { ...instructor.download('2A'), time: 'now' });
+    expect(await book()).toMatchObject({ code: 0, scores: [20, 16, 0] });
+  });
+
+  it.each([
+    ['Canvas', canvas],
+    ['Moodle', () => new ModelMoodle()],
+  ])('needs a statement or a status on %s even without a due date', async (_, create) => {
+    const platform = create();
+    const instructor = new Instructor(platform);
+    instructor.course['labs'] = { '2A': {}, '2B': {}, '2C': {}, '2D': {} };
+    delete instructor.course['late'];
+    platform.students.push(ada, bob);
+    platform.now = dueOf('2A') - HOUR_MS;
+    platform.submit(ada, '2A', 0);
+    const { time: __, ...download } = instructor.download('2A');
+    await instructor.grade('2A', download);
+    const fill = () => instructor.gradebook(...instructor.export('2A').slice(0, 4));
+    expect(await fill()).toMatchObject({ code: 3, waiting: ['bob'] });
+    platform.now += DAY_MS;
+    await instructor.grade('2A');
+    expect(await fill()).toMatchObject({ code: 0, file: expect.stringMatching(/bob.*,0/) });
+  });
+
   it('needs no question if a tutor has made an entry', async () => {
     const { platform, book } = await graded(canvas(true));
     platform.enter(cyd, '2A', 11, true);
@@ -144,6 +175,32 @@ describe("a person's entry", () => {
     expect(await book()).toMatchObject({ text: saying('--replace bob cyd'), scores: [20, 12, 14] });
     expect(await book('--replace', 'bob', 'cyd')).toMatchObject({ code: 0, scores: [20, 15, 13] });
     expect(await book()).toMatchObject({ code: 0, scores: [20, 15, 13] });
+    // Canvas lowers these grades to numbers that the cells have had before.
+    instructor.corrections.length = 0;
+    await book('--replace', 'bob', 'cyd');
+    expect(await book()).toMatchObject({ code: 0, scores: [20, 16, 14] });
+  });
+
+  it('is safe again if the command is repeated without --replace, or if a tutor restores it', async () => {
+    const { instructor, platform, book } = await graded(canvas(true));
+    const enter = () => [ada, bob].map((one) => platform.enter(one, '2A', 0, true));
+    enter();
+    await instructor.write('2A', '--replace', 'ada', 'bob');
+    expect(await instructor.write('2A', '--replace', 'ada')).toMatchObject({ waiting: ['bob'] });
+    expect(await book('--replace', 'ada', 'bob')).toMatchObject({ scores: [20, 16, undefined] });
+    enter();
+    expect(await instructor.write('2A')).toMatchObject({ waiting: ['ada', 'bob'] });
+  });
+
+  it('outlasts an old export with an earlier entry by hand', async () => {
+    const { instructor, platform } = await graded(canvas(true));
+    instructor.corrections.push('cyd,2A,=50,oral exam');
+    platform.enter(cyd, '2A', 5, true);
+    const old = instructor.export('2A', 'old-');
+    await instructor.gradebook(...old);
+    platform.enter(cyd, '2A', 8, true);
+    await instructor.write('2A');
+    expect((await instructor.gradebook(...old)).text).toContain('5.00 there, 8 before');
   });
 
   it('that a reopened attempt may hide is a doubt once the grade changes', async () => {
@@ -223,6 +280,16 @@ describe('the files of a term', () => {
     const facts = readFileSync(instructor.files.at('term.json'), 'utf8');
     if (words.length === 0) instructor.save('term.json', `<<<<<<< HEAD\n${facts}`);
     expect(await instructor.write('2A', ...words)).toMatchObject({ code: 2, file: '' });
+  });
+
+  it('are incomplete if term.json is from before the last grading', async () => {
+    const { instructor, platform } = await graded(canvas(true));
+    const backup = readFileSync(instructor.files.at('term.json'), 'utf8');
+    platform.submit(cyd, '2A', 0);
+    await instructor.grade('2A');
+    instructor.save('term.json', backup);
+    expect(await instructor.write('2A')).toMatchObject({ code: 2, text: saying('lacks them') });
+    expect((await instructor.write('2A', '--forget', 'term.json')).code).toBe(0);
   });
 
   it('cannot be written on a full disk, which the message says', async () => {
