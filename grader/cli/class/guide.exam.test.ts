@@ -64,16 +64,18 @@ function writeSubmissions(term: Term, zip: string, isCanvas: boolean, raft: stri
 }
 
 function writeWorksheet(term: Term, zip: string, entries: Entries): void {
-  const { lab, number } = assignmentOf(zip);
+  const { lab, number, due } = assignmentOf(zip);
   const head =
     'Identifier,Full name,Email address,Status,Grade,Maximum grade,Last modified (submission)';
   const rows = NAMES.map((name, at) => {
     const extension = extensionOf(zip, at);
     const time = DOWNLOADS[zip]?.[at]?.time ?? '-';
+    const hours = Math.floor((Date.parse(`${time}Z`) - Date.parse(`${due}Z`)) / 3_600_000);
+    const late = hours > 0 ? ` - ${hours >= 24 ? '1 day ' : ''}${hours % 24} hours late` : '';
     const status =
       time === '-'
         ? `No submission - Assignment is overdue by: ${zip === 'first.zip' ? 6 : 7} days`
-        : `Submitted for grading${extension ? ` - Extension granted until: ${extension}` : ''}`;
+        : `Submitted for grading${extension ? ` - Extension granted until: ${extension}` : late}`;
     return `Participant ${number}0${at},${name},${loginOf(name)}@example.edu,${status},${entries[lab]?.[at]},20.00,${time}`;
   });
   term.write(`sheet-${lab}.csv`, [head, ...rows].join('\n'));
