@@ -154,7 +154,8 @@ async function followGuide(platform: string): Promise<void> {
     expect(status, stdout + stderr).toBe(0);
     if (!isGrading) importGrades(term, zip, isCanvas, entries);
   }
-  expect(entries).toEqual({ '2A': ['16', '20', '0', '18'], '2B': ['20', '0', '18', '0'] });
+  const zero = isCanvas ? '0' : '0.00001';
+  expect(entries).toEqual({ '2A': ['16', '20', zero, '18'], '2B': ['20', zero, '18', zero] });
   const flags = new Set(commands.join(' ').match(/--\w+/g));
   expect([commands.length, flags.size]).toEqual([6, isCanvas ? 5 : 4]);
   if (isCanvas) return;
