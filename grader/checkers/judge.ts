@@ -63,7 +63,8 @@ function violationOf(property: Property, event: TraceEvent, fault: Fault): Viola
   }
   // `since` must name an earlier event. But an event can also contradict itself, as when it applies an entry twice.
   const since = 'since' in fault && fault.since !== event.n ? fault.since : null;
-  return { property, ...found, since: since ?? null };
+  const worded = 'wording' in fault ? { ...property, ...fault.wording } : property;
+  return { property: worded, ...found, since: since ?? null };
 }
 
 /** Judges a recorded run. Returns the first violation, or `null`. */

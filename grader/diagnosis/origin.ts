@@ -150,22 +150,25 @@ export function fieldOf(owner: unknown, key: string): unknown {
  * afterwards, so for those the last change counts.
  */
 function stateAssignment(
-  { hits, affectsState }: ProbedStep,
+  { hits, affectsState, isRoutine, isRestart }: ProbedStep,
   name: string,
   wanted: unknown,
 ): number {
   const first = hits.findIndex((hit) => givesValue(hit, name, wanted) && affectsState(hit.site));
   const isCollection = typeof wanted === 'object' && wanted !== null;
   if (first >= 0 && !isCollection) return first;
-  // A field's `owner` is `null` in an assignment such as `s.log = …`, as opposed to an object literal.
-  const isAssigned = ({ use }: ProbeSite): boolean => use.kind === 'field' && use.owner === null;
   // If no hit has the final collection as its value, the last assignment of the field counts too.
   const acceptsAnyAssignment = first < 0 && isCollection;
-  const last = hits.findLastIndex(
-    ({ site }) =>
-      changesInPlace(site, name) || (acceptsAnyAssignment && sets(site, name) && isAssigned(site)),
-  );
-  return last >= 0 ? last : first;
+  const isChange = ({ site }: ProbeHit): boolean =>
+    changesInPlace(site, name) ||
+    (acceptsAnyAssignment && assigns(site, name) && (isRestart === true || sets(site, name)));
+  const last = hits.findLastIndex(isChange);
+  if (last < 0) return first;
+  // Code that packs the state may change it once more, for example to drop a dummy entry.
+  const lastOwn = hits.findLastIndex((hit) => isChange(hit) && !isRoutine?.(hit.site));
+  if (lastOwn === last) return last;
+  const own = Math.max(lastOwn, first);
+  return own >= 0 ? own : last;
 }
 
 /** The hit that called the function of a hit; -1 if there is none. */
@@ -184,6 +187,11 @@ export function callerOf(hits: readonly ProbeHit[], at: number): number {
 /** True if a hit gave this value to a field of this name. */
 function givesValue({ site, value }: ProbeHit, name: string, wanted: unknown): boolean {
   return isOwn(site) && sets(site, name) && Object.is(value, wanted);
+}
+
+/** True for the value in an assignment such as `s.log = …`, as opposed to one in an object literal. */
+export function assigns({ use }: ProbeSite, field: string): boolean {
+  return use.kind === 'field' && use.owner === null && use.name === field;
 }
 
 /** True if a site assigns a field, or defines it in a literal. A mere copy of the old value does not count. */

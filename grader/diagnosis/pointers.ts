@@ -13,7 +13,8 @@
  * go on.
  */
 
-import { CALLED, describeRole, LATE_PERSIST, RETURNED, type StepFindings } from './sentences.ts';
+import { ownFieldLines } from './own-field-lines.ts';
+import { CALLED, describeRole, LATE_PERSIST, lineText, RETURNED, type StepFindings } from './sentences.ts';
 import type { MakerLine, SourceLine, SourceLines, StepCode, StepPath } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
@@ -25,6 +26,9 @@ export interface LinePointer {
 
 /** Guards are named only up to this number of lines. */
 const LINES_MAX = 4;
+
+/** The action of a pointer to code that names the function of the pointer before it. */
+const USED = 'used that code';
 
 /**
  * Returns the pointers for a step, the best one first. If the step has read a field that the student added to the
@@ -40,24 +44,32 @@ export function pointersTo(
   const handler = code.spell(step.handler);
   const found =
     ofObjects ??
-    choosePointers(step, code).flatMap(({ lines, action }) =>
-      pointer(
-        lines.filter((line) => !code.runsInEveryEvent(line)),
-        action,
-      ),
-    );
+    withoutRoutine(addUsers(withoutRoutine(choosePointers(step, code), code), step, code), code);
   const text = (line: SourceLine): string => lineText(line, handler);
   const pointers = found.map(({ lines, action }) => ({ places: lines.map(text), lines, action }));
-  // No rule checks a field that the student has added, so an earlier step may have left a wrong value there.
-  const added = step.readsOwnFields ? code.ownFieldRead(found[0]?.lines[0]) : null;
-  const last = added && code.lastWriteOf(added.field);
-  if (!added || !last || [added.read, last.write].some(code.runsInEveryEvent)) return { pointers };
-  const read = `Event #${step.n} read \`${added.field}\` at ${text(added.read)}`;
-  const write =
-    last.n === step.n
-      ? `, and wrote it at ${text(last.write)}`
-      : `. Before that, event #${last.n} last wrote it at ${lineText(last.write)}`;
-  return { pointers, further: [`${read}${write}.`] };
+  return { pointers, further: ownFieldLines(step, code, found[0]?.lines[0]) };
+}
+
+function withoutRoutine(pointers: readonly LinePointer[], code: StepCode): readonly LinePointer[] {
+  return pointers.flatMap(({ lines, action }) =>
+    pointer(
+      lines.filter((line) => !code.runsInEveryEvent(line)),
+      action,
+    ),
+  );
+}
+
+/** A helper may be correct and misused. If no handler shows its call, this adds the code that has asked for it. */
+function addUsers(
+  found: readonly LinePointer[],
+  { hasLayers, hasNoDecision }: StepToExplain,
+  code: StepCode,
+): readonly LinePointer[] {
+  const named = found.flatMap(({ lines }) => lines);
+  const last = named.at(-1);
+  if (last === undefined || hasLayers || hasNoDecision) return found;
+  const users = (code.usersOf?.(last) ?? []).filter((line) => !sharesFunction(line, named));
+  return [...found, ...pointer(users.slice(0, Math.max(0, LINES_MAX - named.length)), USED)];
 }
 
 function choosePointers(step: StepToExplain, code: StepCode): readonly LinePointer[] {
@@ -65,11 +77,6 @@ function choosePointers(step: StepToExplain, code: StepCode): readonly LinePoint
   const ofOrder = orderPointers(step, code);
   if (ofOrder !== null) return ofOrder;
   return addGuards(ofValue.length > 0 ? ofValue : omissionPointers(step, code), step, code);
-}
-
-/** Formats a line as `log.ts:6 (entryAt)`. It leaves out the handler's name, which the report has already given. */
-export function lineText({ file, line, within }: SourceLine, handler = ''): string {
-  return `${file}:${line}${within === null || within === handler ? '' : ` (${within})`}`;
 }
 
 /**
@@ -207,7 +214,12 @@ function omissionPointers(step: StepToExplain, code: StepCode): readonly LinePoi
   if (tests.length > 0) return [...pointer(tests, 'tested that value'), ...near];
   if (step.hasNoDecision && (near.length > 0 || path?.[0] !== 'state')) return near;
   // The verdict already names the line of a crash.
-  if (step.hasFailed) return [];
+  if (step.hasFailed) {
+    const sources = path === null ? onePerFunction(code.sourcesOfCrash?.() ?? []) : [];
+    return pointer(sources.slice(0, 2), 'computed a value for the line that failed');
+  }
+  const jump = step.skipped === 'send' ? (code.jumpOver?.('send') ?? []) : [];
+  if (jump.length > 0) return pointer(jump, 'decided to skip the code that sends');
   const fieldOfPath = path?.[0] === 'state' ? path[1] : undefined;
   const missing = step.missing ?? fieldOfPath;
   const kept = missing ? code.conditionAgainst(missing) : [];
@@ -223,11 +235,11 @@ function omissionPointers(step: StepToExplain, code: StepCode): readonly LinePoi
   const returns = missing ? [...handlerEnd, ...fallback] : [...ends, ...handlerEnd];
   const end = pointer(onePerFunction(returns), RETURNED);
   // A missing effect belongs in the result, so the `return` then comes before the assignment, which may be correct.
-  return inNewFunctions(
-    step.skipped
-      ? [...pointer(skipped, 'decided not to persist'), ...end, ...near]
-      : [...near, ...end],
-  );
+  const isReturnFirst = step.skipped !== undefined && !code.pushesEffects;
+  return inNewFunctions([
+    ...pointer(skipped, 'decided not to persist'),
+    ...(isReturnFirst ? [...end, ...near] : [...near, ...end]),
+  ]);
 }
 
 /** Points at the line that assigned a field of the state in this step. */

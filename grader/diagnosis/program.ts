@@ -5,7 +5,7 @@ import { findNodeAfter, findNodeAt, full } from 'acorn-walk';
 import type { Bundle } from '../sandbox/compile/bundle.ts';
 import { isOwnFile } from '../sandbox/compile/import-rules.ts';
 import { withoutGuard } from '../sandbox/compile/insertions.ts';
-import { topStatements } from '../sandbox/compile/top-level.ts';
+import { declaredVariables, topStatements } from '../sandbox/compile/top-level.ts';
 
 /** A place in a file of the submission. */
 export interface CodePlace {
@@ -67,6 +67,13 @@ export class ParsedBundle {
   lastLineOf({ loc }: Node): number | null {
     if (!loc) return null;
     return originalPositionFor(this.#map, { line: loc.end.line, column: loc.end.column - 1 }).line;
+  }
+
+  /** The name in the bundle of the top-level function or constant that has a node. */
+  declaredNameAround({ start }: Node): string | undefined {
+    const statement = this.statements.find((one) => one.start <= start && start < one.end);
+    if (statement?.type === 'FunctionDeclaration') return statement.id.name;
+    return statement && declaredVariables(statement)[0]?.name;
   }
 
   /** An expression on one line, with the names that the student wrote. Both compilers give the same text. */

@@ -53,6 +53,10 @@ export interface ProbedStep {
    * `when(isNewer, set({ role: 'follower' }))` builds its object in every call, and applies it only in some.
    */
   affectsState(site: ProbeSite): boolean;
+  /** True for a site that nearly all handlers run, such as one that packs the state. Other sites are named first. */
+  isRoutine?(site: ProbeSite): boolean;
+  /** True if the step has no old state. Then `s.log = disk.log` is no mere copy. */
+  readonly isRestart?: boolean;
 }
 
 /** A step before the chosen one. Only the last {@link FRESH_STEPS} have their probes. */

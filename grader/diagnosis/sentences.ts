@@ -9,7 +9,7 @@ import type { CodeReport } from '../run/report/failure-text.ts';
 import type { QuotedLine } from '../run/report/quoted-lines.ts';
 import { isGivenFile } from './given-files.ts';
 import type { FileLine } from './program.ts';
-import type { EffectRole } from './step-code.ts';
+import type { EffectRole, SourceLine } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 /** Some places in the code, and what a step did there. */
@@ -20,6 +20,11 @@ export interface CodePointer {
   readonly lines: readonly FileLine[];
   /** The step's action at those lines, such as `set commitIndex`. Completes "where #7 …". */
   readonly action: string;
+}
+
+/** Formats a line as `log.ts:6 (entryAt)`. It leaves out the handler's name, which the report has already given. */
+export function lineText({ file, line, within }: SourceLine, handler = ''): string {
+  return `${file}:${line}${within === null || within === handler ? '' : ` (${within})`}`;
 }
 
 /** The action of a pointer to the end of a step. */

@@ -42,12 +42,22 @@ export interface PartOrigin {
   readonly how?: string;
 }
 
+export interface FieldDrift {
+  readonly n: number;
+  readonly value: number;
+  readonly snapshotIndex: number;
+  /** The line of that step that wrote the field, or else the snapshot. */
+  readonly write: SourceLine | undefined;
+}
+
 /** The names of fields in the arguments are spelt as in the contract for TypeScript, in every language. */
 export interface StepCode {
   /** A name of the contract, as this language spells it. */
   spell(name: string): string;
   /** True for a line that all handlers run, and that is not worth naming. See `every-event.ts`. */
   runsInEveryEvent(line: FileLine): boolean;
+  /** True if the step collects its effects in a list as it goes. A missing one then does not belong in the `return`. */
+  readonly pushesEffects?: boolean;
   originOf(path: StepPath): PartOrigin;
   /** The line of the handler that was running when a part was made. */
   callBehind(path: StepPath): SourceLines;
@@ -79,4 +89,12 @@ export interface StepCode {
   ownFieldRead(end?: SourceLine): { readonly field: string; readonly read: SourceLine } | null;
   /** The last write of such a field, in this step or an earlier one. */
   lastWriteOf(field: string): { readonly n: number; readonly write: SourceLine } | null;
+  /** If such a field was a copy of the snapshot's index, the step since which it is not. See `own-fields.ts`. */
+  driftOf?(field: string): FieldDrift | null;
+  /** The lines of other functions whose values went into the line that has thrown, the nearest first. */
+  sourcesOfCrash?(): SourceLines;
+  /** The last condition that jumped over some code which makes an effect of this type. */
+  jumpOver?(type: string): SourceLines;
+  /** The lines that use the function of a line and have run, if the handler only passes the call on. */
+  usersOf?(line: SourceLine): SourceLines;
 }

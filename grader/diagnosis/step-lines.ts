@@ -10,7 +10,7 @@ import type { LineTest } from './every-event.ts';
 import { withInvalidEffectCause } from './invalid-effect.ts';
 import { objectPointers } from './objects/object-pointers.ts';
 import { resultOf } from './origin.ts';
-import { lineText, pointersTo } from './pointers.ts';
+import { pointersTo } from './pointers.ts';
 import { type ProbedCode, probedCodeOf } from './probed-code.ts';
 import type { ModuleVariable, ProbeSite } from './probes.ts';
 import { placeText } from './program.ts';
@@ -21,7 +21,7 @@ import {
   type RepeatableCall,
   repeatStep,
 } from './repeat-step.ts';
-import { namedLines, type StepFindings } from './sentences.ts';
+import { lineText, namedLines, type StepFindings } from './sentences.ts';
 import type { StepToExplain } from './suspect-step.ts';
 import { circularImportLines, droppedLines, trapLines } from './traps.ts';
 import { lineOf, typeScriptStepCode } from './typescript-step-code.ts';

@@ -34,7 +34,7 @@ export interface StepToExplain {
   /** Matches the code of the condition that the step got wrong, such as the comparison of two logs. */
   readonly condition?: RegExp | undefined;
   /** The type of an effect that the step lacks. */
-  readonly skipped?: 'persist' | 'setTimer' | undefined;
+  readonly skipped?: 'persist' | 'setTimer' | 'send' | undefined;
   /** The `persist` that had to come before the effect of the path. */
   readonly latePersist?: StepPath | undefined;
   /** In lab 2H, one step makes a message and holds it, and a later one sends it. This is the other of the two. */

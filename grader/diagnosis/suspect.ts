@@ -1,9 +1,10 @@
 /**
  * Chooses the faulty step of a failed run, for its report, its picture and `debug`. The first of these counts:
  *
- * 1. The step that the specification blames, see `formal/conformance/blame.ts`.
- * 2. The step in which the failure shows, see `symptom.ts`.
- * 3. The last step of the accused server, if the run ends with a broken rule or a crash.
+ * 1. The step that made a dummy entry, see `dummy-entry.ts`.
+ * 2. The step that the specification blames, see `formal/conformance/blame.ts`.
+ * 3. The step in which the failure shows, see `symptom.ts`.
+ * 4. The last step of the accused server, if the run ends with a broken rule or a crash.
  */
 
 import { configurationAt } from '../checkers/servers.ts';
@@ -17,6 +18,7 @@ import { sameJson } from '../trace/json.ts';
 import type { Recorded } from '../trace/lines.ts';
 import { lastIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
+import { dummyEntryIn } from './dummy-entry.ts';
 import { appendedConfig, CLUSTER_RULES, mayBeAccused } from './judged-step.ts';
 import { isHandlerEvent } from './repeat-step.ts';
 import { besideOf, pathOf } from './rule-parts.ts';
@@ -61,6 +63,8 @@ function faultyStepIn(
 ): SuspectStep | null {
   const { run, events, ended } = recorded;
   if (!ended || !isExplainable(ended, events)) return null;
+  const dummy = dummyEntryIn(recorded, ended);
+  if (dummy !== null) return dummy;
   const symptom = symptomIn(recorded, ended);
   const isOfCluster = isStall(ended, events) || CLUSTER_RULES.includes(ended.rule?.id ?? '');
   // If only one server runs the submission, that server is at fault, even if the verdict names none.
@@ -88,11 +92,24 @@ function faultyStepIn(
   }
   const suspect = morePrecise(symptom, asSuspect(cause)) ?? (last && { event: last, path: null });
   if (suspect === undefined) return null;
+  if (aside && cause && buildsOn(cause, aside))
+    return { ...forbiddenSuspect(aside, ended), second: suspect };
   return {
     ...suspect,
     readsOwnFields: suspect.readsOwnFields ?? readsOwnFields(suspect),
     second: asSuspect(aside) ?? suspect.second,
   };
+}
+
+/**
+ * True if a step began with a log or a snapshot that an earlier step of its server had got wrong. Code that is correct
+ * for the right log can then take a forbidden step, so the earlier one comes first.
+ */
+function buildsOn({ event: later }: ForbiddenStep, { event, differences }: ForbiddenStep): boolean {
+  const isStillWrong = (field: 'log' | 'snapshot'): boolean =>
+    differences.some((one) => one.field === field) &&
+    sameJson(event.state[field], later.before?.[field]);
+  return event.server === later.server && (isStillWrong('log') || isStillWrong('snapshot'));
 }
 
 /**

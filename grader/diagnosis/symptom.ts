@@ -14,6 +14,7 @@ import { nameOf } from '../trace/server-name.ts';
 import { earlyElectionIn, lateHeartbeatIn } from './early-election.ts';
 import { floodIn, heldRequestIn, judgedIn, mayBeAccused } from './judged-step.ts';
 import { BESIDE } from './rule-parts.ts';
+import { silentLeaderIn } from './silent-leader.ts';
 import type { StepPath } from './step-code.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { violationIn } from './violation.ts';
@@ -54,7 +55,8 @@ export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep |
   const heldRequest = stalls && recording.run.slowDisks ? heldRequestIn(recording.events) : null;
   if (heldRequest) return heldRequest;
 
-  return stalls || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null;
+  if (!stalls && ended.rule?.id !== 'leader-stays') return null;
+  return lateHeartbeatIn(steps) ?? silentLeaderIn(steps, recording.run);
 }
 
 /** Finds the first step that failed to do something that progress needs, and describes it as a suspect. */

@@ -7,12 +7,12 @@
  */
 
 import type { AnyNode } from 'acorn';
-import { STATE_FIELDS } from '../sim/shape.ts';
 import {
   type CodeDecision,
   choiceOf,
   conditionOf,
   conditionThatKept,
+  guardOfChange,
   isOneLiner,
   mentions,
   returnOf,
@@ -20,10 +20,14 @@ import {
 import { type CoveredCall, runsInEvery } from './every-event.ts';
 import { changesInPlace, fieldsReadBy } from './field-uses.ts';
 import { guardsOf } from './guards.ts';
-import { fieldOf, isOwn, originOf, roleOf, roleOfCaller, sets } from './origin.ts';
+import { ProgramOutline } from './objects/outline.ts';
+import { StepSlice } from './objects/step-slice.ts';
+import { doubtfulFields, snapshotDriftOf } from './own-fields.ts';
+import { assigns, fieldOf, isOwn, originOf, roleOf, roleOfCaller, sets } from './origin.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains } from './program.ts';
+import { isInside } from './quotes/line-values.ts';
 import type { ProbedStep, RepeatedStep } from './repeat-step.ts';
 import type {
   EffectRole,
@@ -44,16 +48,31 @@ interface MakerSite {
 
 export function typeScriptStepCode(
   code: ProbedCode,
-  repeated: RepeatedStep,
+  probed: RepeatedStep,
   { n, handler, path: wrong, other }: StepToExplain,
 ): StepCode {
-  const { hits, past, covered } = repeated;
+  const { hits, past, covered } = probed;
   const ran = hits.map(({ site }) => site);
+  // In lab 2H, the code that holds and releases messages runs in every event. If it is the suspect, no line is left out.
+  const runsInEveryEvent = runsInEvery(withLineCoverage(other ? [] : covered, ran), wrong);
+  const outline = new ProgramOutline(code.sites);
+  const isRoutine = (site: ProbeSite): boolean =>
+    outline.isUbiquitous(site) || runsInEveryEvent(site.place);
+  const repeated = { ...probed, isRoutine, isRestart: handler === 'restart' };
+  const slice = (): StepSlice => new StepSlice(code.readings(), outline);
   const linesOf = (sites: SomeSites): SourceLines =>
     sites.flatMap((site) => (site && isOwn(site) ? lineOf(code, site) : []));
   const decisionLines = (decision: CodeDecision | null): SourceLines =>
     linesOf([...(decision?.reasons ?? []), decision?.site]);
-  const isInHandler = (site: ProbeSite): boolean => lineOf(code, site).within === handler;
+  // In `{ electionTimeout: startElection }`, the handler has another name. It is then the function that ran first.
+  const hasHandlerName = (site: ProbeSite): boolean => lineOf(code, site).within === handler;
+  const entry = ran.some(hasHandlerName) ? undefined : ran.find(isOwn);
+  // A function of one line only dispatches, as in a Raft that is built from combinators.
+  const isDispatched = entry !== undefined && isOneLiner(entry);
+  const isInHandler = (site: ProbeSite): boolean =>
+    entry === undefined || isDispatched
+      ? hasHandlerName(site)
+      : site.within?.node === entry.within?.node;
   // The index of the hit that set a field of the state, or the end of the call if none did.
   const assignmentIndex = (field: string): number => {
     const origin = originOf(repeated, ['state', field]);
@@ -61,9 +80,11 @@ export function typeScriptStepCode(
   };
   return {
     spell: (name) => name,
-    // In lab 2H, the code that holds and releases messages runs in every event. If it is the suspect, no line is left
-    // out.
-    runsInEveryEvent: runsInEvery(withLineCoverage(other ? [] : covered, ran), wrong),
+    runsInEveryEvent,
+    pushesEffects: hits.some(
+      ({ site: { use }, value }) =>
+        use.kind === 'argument' && use.callee === 'push' && fieldOf(value, 'type') !== undefined,
+    ),
     originOf(path) {
       const [makers, sources] = sitesBehind(repeated, path);
       return { makers: makerLines(code, makers), sources: linesOf(sources) };
@@ -72,7 +93,11 @@ export function typeScriptStepCode(
       const made = originOf(repeated, path)?.made;
       return linesOf([made && ran.slice(0, ran.indexOf(made) + 1).findLast(isInHandler)]);
     },
-    assignmentsOf: (field) => linesOf(ran.filter((site) => writes(site, field, repeated))),
+    assignmentsOf(field) {
+      const all = ran.filter((site) => writes(site, field, repeated));
+      const own = all.filter((site) => !outline.isUbiquitous(site));
+      return linesOf(own.length > 0 ? own : all);
+    },
     choiceOf: (path) => decisionLines(choiceOf(hits, path)),
     conditionLike(pattern) {
       // If the condition only calls a function, the line in that function says more.
@@ -89,7 +114,8 @@ export function typeScriptStepCode(
       );
       return linesOf([test?.site, test?.reasons.findLast((site) => !isInHandler(site))]);
     },
-    conditionAgainst: (field) => decisionLines(conditionThatKept(hits, code.sites, field)),
+    conditionAgainst: (field) =>
+      decisionLines(conditionThatKept(hits, code.sites, field) ?? guardOfChange(hits, code.sites, field)),
     conditionAgainstPersist(field) {
       const guards = ({ use }: ProbeSite): boolean =>
         use.kind === 'test' &&
@@ -103,20 +129,20 @@ export function typeScriptStepCode(
     },
     guardsOf: (path) => linesOf(guardsOf(hits, (path && originOf(repeated, path))?.made)),
     serversOtherThan: (servers) => linesOf(listsOtherThan(servers, hits)),
-    returnOf: (isEarly) => decisionLines(returnOf(hits, isEarly)),
+    returnOf: (isEarly) => decisionLines(returnOf(repeated, isEarly)),
     endOfHandler: () =>
       linesOf([hits.find((hit) => returnsStep(hit) && isInHandler(hit.site))?.site]),
     ownFieldRead(end) {
-      const addedFields = Object.keys(past.at(-1)?.state ?? {}).filter(
-        (name) => !STATE_FIELDS.some((one) => one === name),
-      );
-      if (addedFields.length === 0) return null;
+      const fields = doubtfulFields(past);
+      if (fields.length === 0) return null;
+      const behind = end && slice().behindLine(end);
       const last = ran.findLastIndex(
         ({ place }) => !end || (place.file === end.file && place.line === end.line),
       );
       for (const site of ran.slice(0, last + 1).reverse()) {
-        const field = fieldsReadBy(site).find((name) => addedFields.includes(name));
-        if (field !== undefined && isOwn(site)) return { field, read: lineOf(code, site) };
+        const field = fieldsReadBy(site).find((name) => fields.includes(name));
+        const matters = isOwn(site) && (behind?.has(site) ?? true);
+        if (field !== undefined && matters) return { field, read: lineOf(code, site) };
       }
       return null;
     },
@@ -127,7 +153,43 @@ export function typeScriptStepCode(
       }
       return null;
     },
+    driftOf(field) {
+      const drift = snapshotDriftOf(field, past);
+      if (drift === null) return null;
+      const { step, ...numbers } = drift;
+      const lastWrite = (name: string): ProbeSite | undefined =>
+        step.hits.findLast(({ site }) => isOwn(site) && assigns(site, name))?.site;
+      const [write] = linesOf([lastWrite(field), lastWrite('snapshot')]);
+      return { n: step.n, ...numbers, write };
+    },
+    sourcesOfCrash: () => linesOf(slice().behindCrash().filter((site) => !isRoutine(site))),
+    jumpOver: (type) => linesOf([slice().jumpOver(type)]),
+    usersOf(line) {
+      const inner = ran.findLast(({ place }) => place.file === line.file && place.line === line.line);
+      return isDispatched && inner ? linesOf(usersOf(inner, ran, code)) : [];
+    },
   };
+}
+
+/**
+ * Goes outwards from a site: to the last site that ran and names its function, and to the one that names that function.
+ * In `when(hasWon, becomeLeader)`, a helper makes the call, so the stack does not show who asked for it.
+ */
+function usersOf(inner: ProbeSite, ran: readonly ProbeSite[], code: ProbedCode): SomeSites {
+  const userOf = (site: ProbeSite | undefined): ProbeSite | undefined => {
+    const name = site && code.parsed.declaredNameAround(site.node);
+    if (!site || !name) return undefined;
+    const isUse = ({ node, use }: ProbeSite): boolean =>
+      use.kind !== 'statement' &&
+      code.parsed.declaredNameAround(node) !== name &&
+      mentions(node, [name]);
+    const uses = ran.filter(isUse);
+    // The innermost expression of the last use has the most exact line.
+    const outer = uses.at(-1);
+    return outer && uses.find(({ node }) => isInside(node, outer.node));
+  };
+  const user = userOf(inner);
+  return [user, userOf(user)];
 }
 
 /**

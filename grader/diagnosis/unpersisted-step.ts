@@ -5,6 +5,7 @@
 import type { Effect, PersistentState } from '../../skeleton/contract/index.ts';
 import { fieldOffDisk, unpersistedChange } from '../run/report/unpersisted.ts';
 import type { StepEvent } from '../trace/event.ts';
+import { sameJson } from '../trace/json.ts';
 import { diskAfter, emptyDisk } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { pathOf } from './rule-parts.ts';
@@ -36,8 +37,13 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
         return n === step.n ? effects.slice(0, at) : effects;
       }),
     );
-  const blameOutdatedPersist = (event: StepEvent, at: number, lacks: string): SuspectStep => {
-    const remark = `${nameOf(event.server)} persisted an outdated ${lacks}`;
+  const blameOutdatedPersist = (event: StepEvent, at: number, lacks: keyof PersistentState): SuspectStep => {
+    const effect = event.effects[at];
+    const stored = effect?.type === 'persist' ? effect.state[lacks] : undefined;
+    const what = sameJson(stored, event.before?.[lacks])
+      ? `an outdated ${lacks}`
+      : `another ${lacks} than its new state has`;
+    const remark = `${nameOf(event.server)} persisted ${what}`;
     // A `persist` holds only fields of the contract, so the fields that the student has added cannot be the cause.
     return { event, path: ['effects', `${at}`], remark, readsOwnFields: false };
   };
@@ -68,7 +74,7 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     if (isOutdated) return blameOutdatedPersist(event, at, field);
     // Below, `beside` asks for the lines that assign the field, because the missing code belongs next to them.
     if (event.before === null) {
-      const remark = `${nameOf(event.server)} did not load its ${field} from the disk`;
+      const remark = `${nameOf(event.server)} restarted with another ${field} than its disk has`;
       return { event, path: null, remark, beside: field };
     }
     const remark = `${nameOf(event.server)} changed its ${field}, but did not persist it afterwards`;

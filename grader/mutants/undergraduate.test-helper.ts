@@ -20,7 +20,7 @@ export function undergraduateRaft(): Promise<string> {
 
 /** Writes the correct Raft into a temporary folder, and returns that folder. */
 export async function raftInStyle(
-  style: 'undergraduate' | 'classes' | 'roles' | 'functional',
+  style: 'undergraduate' | 'classes' | 'roles' | 'functional' | 'mit',
 ): Promise<string> {
   const files = join(ROOT, 'grader/mutants', style);
   const folder = await mkdtemp(join(tmpdir(), `${style}-`));

@@ -14,6 +14,16 @@ export const majorityElects: Rule = {
     'Another server can lead the same term, or this one can lack a committed entry and overwrite it.',
 };
 
+export const noDummyEntry: Rule = {
+  id: 'no-dummy-entry',
+  sentence:
+    'A new server has an empty log. The first entry has index 1, and no entry stands for index 0, in the state or on the disk.',
+  paper: 'Figure 2 "State"',
+  ...HARMLESS.misleads,
+  reason:
+    'The labs demand it because the grader reads your log. With a dummy entry, it sees every entry one index too high.',
+};
+
 export const freeVoteIsGranted: Rule = {
   id: 'free-vote-is-granted',
   sentence:

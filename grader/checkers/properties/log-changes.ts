@@ -23,7 +23,7 @@ import {
 import { nameOf } from '../../trace/server-name.ts';
 import { sameEntry, showEntry, showLast, showTerm } from '../entry.ts';
 import { needs } from '../event-mask.ts';
-import type { Property } from '../property.ts';
+import type { Fault, Property } from '../property.ts';
 import { actedAsLeader, firstChange } from '../servers.ts';
 import { describeBeforeAndAfter, hasAdded, hasDeleted } from './changed-entries.ts';
 
@@ -79,10 +79,28 @@ export const logChanges: Property = {
     if (message?.type === 'AppendEntriesRequest')
       return wrongChangeByAppend(event, before, message);
     if (message?.type === 'InstallSnapshotRequest')
-      return wrongChangeBySnapshot(event, before, message);
-    return wrongOwnChange(event, before);
+      return inWordsOf(INSTALLING, wrongChangeBySnapshot(event, before, message));
+    const fault = wrongOwnChange(event, before);
+    return input.type === 'takeSnapshot' ? inWordsOf(COMPACTING, fault) : fault;
   },
 };
+
+const COMPACTING = {
+  sentence:
+    'A snapshot replaces exactly the entries up to its last index. All later entries stay in the log, and keep their indexes.',
+  paper: '§7, Figure 12',
+};
+
+const INSTALLING = {
+  sentence:
+    'Only a snapshot from the current leader changes the log. If the log has the snapshot’s last entry, the entries after it stay. Otherwise the whole log is discarded.',
+  paper: '§7, Figure 13, receiver 1, 6 and 7',
+};
+
+/** Gives a fault the part of the rule that is about snapshots. */
+function inWordsOf(wording: typeof COMPACTING, text: string | null): Fault | null {
+  return text === null ? null : { text, wording, wrong: { part: 'state.log' } };
+}
 
 /** Judges a change by an AppendEntriesRequest: it deletes only from a conflict on, and adds only the sent entries. */
 function wrongChangeByAppend(

@@ -20,7 +20,7 @@ import { targetOf } from './writes.ts';
 const CALL_DEPTH_MAX = 3;
 
 /** One evaluation of a test, and the code that it has skipped. */
-interface SkippingTest {
+export interface SkippingTest {
   readonly at: number;
   readonly skipped: readonly AnyNode[];
 }
@@ -44,9 +44,7 @@ function missingWork(
   field: string | undefined,
 ): { isWork: WorkTest; action: string; distance: number } {
   if (skipped !== undefined) {
-    // An effect is made with a literal, or with the skeleton's helper of the same name.
-    const isWork: WorkTest = (node) =>
-      (node.type === 'Literal' ? node.value : calleeOf(node)) === skipped;
+    const isWork = makesEffect(skipped);
     return { isWork, action: `decided to skip a ${skipped} effect`, distance: 0 };
   }
   if (field !== undefined) {
@@ -58,8 +56,13 @@ function missingWork(
   return { isWork, action: 'decided to skip a call', distance: isOmission ? 0.5 : 1.5 };
 }
 
+/** An effect is made with a literal, or with the skeleton's helper of the same name. */
+export function makesEffect(type: string): WorkTest {
+  return (node) => (node.type === 'Literal' ? node.value : calleeOf(node)) === type;
+}
+
 /** The last evaluation of each test with each outcome, the latest first. */
-function skippingTests({ tree, outline }: ObjectStep): readonly SkippingTest[] {
+export function skippingTests({ tree, outline }: Pick<ObjectStep, 'tree' | 'outline'>): readonly SkippingTest[] {
   const [held, failed] = [new Map<ProbeSite, number>(), new Map<ProbeSite, number>()];
   for (const [at, { site, value }] of tree.readings.entries())
     if (site.use.kind === 'test') (value ? held : failed).set(site, at);

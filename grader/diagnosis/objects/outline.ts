@@ -13,6 +13,8 @@ export type WorkTest = (node: AnyNode) => boolean;
 
 /** A function that this number of others use is shared. */
 const MANY_CALLERS = 3;
+/** Six handlers get a message, and share the code for a newer term. Only a function with more callers is in nearly all. */
+const MOST_HANDLERS = 9;
 
 export class ProgramOutline {
   readonly #sites: readonly ProbeSite[];
@@ -34,13 +36,22 @@ export class ProgramOutline {
   }
 
   /** True if many functions use the function or getter of a site. */
-  isShared({ within }: ProbeSite): boolean {
+  isShared(site: ProbeSite): boolean {
+    return this.#countCallers(site) >= MANY_CALLERS;
+  }
+
+  /** True if nearly all handlers use the function of a site, as they do one that unpacks or packs the state. */
+  isUbiquitous(site: ProbeSite): boolean {
+    return this.#countCallers(site) >= MOST_HANDLERS;
+  }
+
+  #countCallers({ within }: ProbeSite): number {
     const name = within?.id.name ?? '';
     const isUse = (node: AnyNode): boolean =>
       (node.type === 'MemberExpression' ? lastNameIn(node) : calleeOf(node)) === name;
     const count = this.#callerCounts.get(name) ?? this.#functionsWith(isUse).length;
     this.#callerCounts.set(name, count);
-    return count >= MANY_CALLERS;
+    return count;
   }
 
   /** True if another class has a method with the name of a site's method, and with some code. */

@@ -165,6 +165,10 @@ function behindStall(
   }
   const own = stepsOf(event.node, all, event.n);
   const stuck = { event, path: null, remark: stall.remark };
+  if (stall.isLongPause && event.kind === 'client') {
+    const at = event.effects.findLastIndex(({ type }) => type === 'setTimer');
+    return { ...stuck, path: ['effects', `${at}`, 'ms'], effect: 'its setTimer effect' };
+  }
   if (event.input.type === 'call') {
     // The client has no timer. It needs none while nothing is lost, so also name the step at which its request ended.
     const last = stepsCausedBy(stall.moment, all).at(-1);

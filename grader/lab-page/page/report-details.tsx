@@ -32,15 +32,18 @@ export function ReportDetails({
 }: BenchProps & { readonly failure: FailureDetails }) {
   const isFull = useSignal(false);
   const shown = isFull.value ? inFull(failure) : { ...failure, about: '' };
-  const { lead, steps, closing } = reportParts({ ...shown, replay: null });
-  const Steps = isFull.value ? Blocks : KeySteps;
+  const { lead, steps, cluster = [], closing } = reportParts({ ...shown, replay: null });
   const toggle = (): void => {
     isFull.value = !isFull.value;
   };
   return (
     <div class="details">
       <Blocks bench={bench} blocks={lead.slice(1)} />
-      <Steps bench={bench} blocks={steps} />
+      {isFull.value ? (
+        <Blocks bench={bench} blocks={steps} />
+      ) : (
+        <KeySteps bench={bench} blocks={steps} cluster={cluster} />
+      )}
       <Blocks bench={bench} blocks={closing} />
       {(failure.keySteps ?? []).length > 0 && (
         <button type="button" onClick={toggle}>
@@ -53,14 +56,24 @@ export function ReportDetails({
 
 /**
  * Draws the steps that matter for the failure. The faulty step is the one in which the student's code went wrong. The
- * steps before it are folded, so that a laptop shows it without scrolling.
+ * steps before it are folded, so that a laptop shows it without scrolling. Without such a step, the cluster of a stall
+ * comes first, and gets that room.
  */
-function KeySteps({ bench, blocks }: BlocksProps) {
-  const faulty = useRef<HTMLDivElement>(null);
+function KeySteps({ bench, blocks, cluster }: BlocksProps & { readonly cluster: readonly ReportBlock[] }) {
+  const essential = useRef<HTMLDivElement>(null);
   // `blocks` is a new array each time, so the effect depends on its text.
-  useLayoutEffect(() => makeRoomFor(faulty.current), [JSON.stringify(blocks)]);
+  useLayoutEffect(() => makeRoomFor(essential.current), [JSON.stringify(blocks)]);
   const at = blocks.findIndex(isFaultyStep);
-  if (at < 0) return <Blocks bench={bench} blocks={blocks} />;
+  if (at < 0 && cluster.length === 0) return <Blocks bench={bench} blocks={blocks} />;
+  if (at < 0)
+    return (
+      <>
+        <div ref={essential}>
+          <Blocks bench={bench} blocks={cluster} />
+        </div>
+        <Blocks bench={bench} blocks={blocks.slice(cluster.length)} />
+      </>
+    );
   const [_heading, ...earlier] = blocks.slice(0, at);
   return (
     <>
@@ -70,7 +83,7 @@ function KeySteps({ bench, blocks }: BlocksProps) {
           <Blocks bench={bench} blocks={earlier} />
         </details>
       )}
-      <div class="faulty" ref={faulty}>
+      <div class="faulty" ref={essential}>
         <Blocks bench={bench} blocks={blocks.slice(at, at + 1)} />
       </div>
       <Blocks bench={bench} blocks={blocks.slice(at + 1)} />

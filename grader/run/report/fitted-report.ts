@@ -26,6 +26,8 @@ type PassagePart =
   /** The other lines above the steps. */
   | 'lead'
   | 'faulty step'
+  /** A line about the cluster of a run without progress. */
+  | 'cluster'
   | 'step'
   | 'blank line'
   | 'closing';
@@ -41,7 +43,7 @@ interface ReportPassage {
 }
 
 /** The rows that a passage gets in one turn, if that many are left. */
-type RowShare = 'one more row' | 'first line' | 'as many as fit' | 'all or none';
+type RowShare = 'one more row' | 'first line' | 'as many as fit' | 'all or none' | 'in order';
 
 /** The turns in which the rows are handed out. In each, the passages of these parts get their share. */
 const PRIORITIES: readonly (readonly [RowShare, ...PassagePart[]])[] = [
@@ -60,6 +62,7 @@ const PRIORITIES: readonly (readonly [RowShare, ...PassagePart[]])[] = [
   ['as many as fit', 'heading'],
   ['as many as fit', 'later quote'],
   // The rest is never cut off.
+  ['in order', 'cluster'],
   ['all or none', 'step'],
   ['all or none', 'closing'],
   ['all or none', 'blank line'],
@@ -120,6 +123,8 @@ function shareRows(
       const before = granted.get(passage) ?? 0;
       const wanted = rowsWanted(passage, share, before) - before;
       if (share === 'all or none' && wanted > left) continue;
+      // A row would make no sense without the heading above it.
+      if (share === 'in order' && wanted > left) break;
       const more = Math.min(wanted, left);
       granted.set(passage, before + more);
       left -= more;
@@ -137,13 +142,13 @@ function rowsWanted(passage: ReportPassage, share: RowShare, before: number): nu
 
 /** Returns the passages of a report, from top to bottom. */
 function foldReport(failed: FailureDetails, columns: number): readonly ReportPassage[] {
-  const { lead, steps, closing } = reportParts(failed);
+  const { lead, steps, cluster = [], closing } = reportParts(failed);
   const stepBlocks = steps.length === 0 ? [] : [BLANK_LINE, ...steps, BLANK_LINE];
   const closingLines = closing.flatMap((block) => foldBlock(block, columns));
   return [
     { part: 'heading', lines: foldBlock(sentence(failureHeading(failed)), columns) },
     ...foldLead(lead, columns),
-    ...stepBlocks.flatMap((block) => foldStep(block, columns)),
+    ...stepBlocks.flatMap((block) => foldStep(block, columns, cluster.includes(block))),
     ...groupUnderSentences(closingLines).map((lines) => ({ part: 'closing', lines }) as const),
   ];
 }
@@ -166,10 +171,11 @@ function foldLead(lead: readonly ReportBlock[], columns: number): readonly Repor
 }
 
 /** A step is one passage. A table or a list has one for each line, so that it can lose single lines. */
-function foldStep(block: ReportBlock, columns: number): readonly ReportPassage[] {
+function foldStep(block: ReportBlock, columns: number, isCluster: boolean): readonly ReportPassage[] {
   const lines = foldBlock(block, columns);
   if (block.kind === 'step') return [{ part: block.isFaulty ? 'faulty step' : 'step', lines }];
-  return lines.map((line) => ({ part: line.text === '' ? 'blank line' : 'step', lines: [line] }));
+  const part = isCluster ? 'cluster' : 'step';
+  return lines.map((line) => ({ part: line.text === '' ? 'blank line' : part, lines: [line] }));
 }
 
 function foldBlock(block: ReportBlock, columns: number): FoldedLine[] {

@@ -72,6 +72,15 @@ function stepsShownWith(faulty: StepBlock | undefined): number {
   return Math.max(STEPS_SHOWN - Math.max(lines - FAULTY_LINES, 0), STEPS_SHOWN_MIN);
 }
 
+/** Separates the events from the summary of the cluster, which follows them. It begins with the heading of a table. */
+export function splitKeySteps(
+  keySteps: readonly RunBlock[],
+): Record<'events' | 'cluster', readonly RunBlock[]> {
+  const tableAt = keySteps.findIndex(({ kind }) => kind === 'table');
+  const headingAt = tableAt < 1 ? keySteps.length : tableAt - 1;
+  return { events: keySteps.slice(0, headingAt), cluster: keySteps.slice(headingAt) };
+}
+
 /** Marks the faulty step among the steps of a full report. If they lack it, it comes first. */
 export function withFaultyStep(
   steps: readonly RunBlock[],

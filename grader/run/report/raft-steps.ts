@@ -12,6 +12,7 @@ import type { ConsoleLines } from './console-lines.ts';
 import { cycleAtEnd, shapeOf } from './cycle.ts';
 import { eventsNamedIn, keyStepBlocks, type ReportedStep } from './key-steps.ts';
 import { repetitionText } from './last-steps.ts';
+import { clusterSummary } from './stall/cluster-summary.ts';
 import { requestLoopAtEnd, requestLoopText } from './stall/repeated-requests.ts';
 import { stepSentence } from './step-sentence.ts';
 import { effectText, eventBlock, eventWords, inputText, isIdle, remarksOn } from './story.ts';
@@ -76,6 +77,7 @@ export function describeKeySteps(
       ...(loop === null ? [] : [requestLoopText(loop)]),
       ...(isStall ? stallLines(recorded, faulty) : []),
     ]),
+    ...(isStall ? clusterSummary(recorded) : []),
   ];
 }
 

@@ -37,6 +37,18 @@ export function serverTable(events: readonly TraceEvent[]): RunBlock[] {
     (timers.get(server)?.armed ?? []).join(', ') || 'none',
     logCell(state ?? disk),
   ]);
+  return [
+    sentence(SERVERS_HEADING),
+    { kind: 'table', rows: [HEADINGS, ...rows] },
+    ...serverFacts(servers, events),
+  ];
+}
+
+/** The facts that have no column: the indexes of each leader, writes in flight, and unusual configurations. */
+export function serverFacts(
+  servers: ReadonlyMap<ServerId, FinalServer>,
+  events: readonly TraceEvent[],
+): ItemBlock[] {
   const leaders = [...servers].flatMap(([server, { state }]) =>
     state?.role === 'leader' && Object.keys(state.nextIndex).length > 0
       ? [indexLine(server, state)]
@@ -44,11 +56,19 @@ export function serverTable(events: readonly TraceEvent[]): RunBlock[] {
   );
   const writes = [...servers].flatMap(([id, server]) => writeLines(id, server, events));
   const facts = [...leaders, ...writes, ...configurationLines(servers)];
-  return [
-    sentence(SERVERS_HEADING),
-    { kind: 'table', rows: [HEADINGS, ...rows] },
-    ...facts.map((text): ItemBlock => ({ kind: 'facts', text })),
-  ];
+  return facts.map((text) => ({ kind: 'facts', text }));
+}
+
+/** The terms in the logs, for a full report whose table has only their ends. Servers with equal logs share a row. */
+export function logFacts(events: readonly TraceEvent[]): RunBlock[] {
+  const byLog = Map.groupBy(serversAfter(events), ([, { state, disk }]) => logCell(state ?? disk));
+  const rows = [...byLog].map(
+    ([log, owners]): ItemBlock => ({
+      kind: 'facts',
+      text: `${namesOf(owners.map(([server]) => server))}: ${log}`,
+    }),
+  );
+  return rows.length === 0 ? [] : [sentence('The logs:'), ...rows];
 }
 
 /** In lab 2H, the write that a server has in flight, and the first messages that it holds until a write is done. */
@@ -76,13 +96,13 @@ function configurationLines(servers: ReadonlyMap<ServerId, FinalServer>): string
   return [...users].map(([text, ids]) => `configuration of ${namesOf(ids)}: ${text}`);
 }
 
-interface FinalServer {
+export interface FinalServer {
   readonly disk: PersistentState;
   /** `null` after a crash. */
   readonly state: ServerState | null;
 }
 
-function serversAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, FinalServer> {
+export function serversAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, FinalServer> {
   const servers = new Map<ServerId, FinalServer>();
   for (const event of events) {
     if (event.kind !== 'step' && event.kind !== 'crash') continue;
@@ -97,7 +117,7 @@ function serversAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, Fina
   return servers;
 }
 
-function voteCell({ votedFor }: PersistentState): string {
+export function voteCell({ votedFor }: PersistentState): string {
   return votedFor === null ? 'none' : nameOf(votedFor);
 }
 

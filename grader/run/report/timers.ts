@@ -5,7 +5,7 @@
  */
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
-import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { ServerId, TimerName } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
@@ -24,7 +24,7 @@ export interface RunEvents {
 }
 
 interface ArmedTimers {
-  readonly armed: readonly string[];
+  readonly armed: readonly TimerName[];
   /** The last step of the server. */
   readonly last: StepEvent;
   /** The step since which the server lacks a timer that it needs; `null` if it lacks none. */
@@ -50,7 +50,7 @@ export function timersAfter(
     const armed = timers.of(event.server);
     const isAsleep = !willAct(event.state, armed) && needsTimer(event);
     const asleepSince = isAsleep ? (before?.asleepSince ?? event) : null;
-    servers.set(event.server, { armed: Object.keys(armed), last: event, asleepSince });
+    servers.set(event.server, { armed: Object.keys(armed) as TimerName[], last: event, asleepSince });
   }
   return servers;
 }

@@ -25,9 +25,10 @@ import {
   relatedCalls,
 } from './calls.ts';
 import { type ReplyCause, replyStepOf } from './cause.ts';
+import { serviceSummary } from './cluster-summary.ts';
 import { rangeText } from './log-words.ts';
 import { wordsOf } from './moment-words.ts';
-import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
+import { isElection, lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
 import { type ServiceAtEvent, serversAt } from './servers.ts';
 import { stepsOfStaleRead } from './stale-read.ts';
 import { type ServiceStall, stallIn } from './stall.ts';
@@ -80,11 +81,6 @@ function analyse({ events, ended }: FailedServiceRun, output: ConsoleLines): Ser
   const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
   const withoutRepeats = steps.filter((moment) => !stall?.repetitions.has(moment));
   return { all, calls, failed, stall, cause, named, steps, withoutRepeats };
-}
-
-function isElection({ event, log }: ServiceMoment): boolean {
-  if (event.kind !== 'log' || event.state.role !== 'leader') return false;
-  return log.role !== 'leader' || log.currentTerm !== event.state.currentTerm;
 }
 
 /** True if the failure may come from a wrong timer, so that the report should show when timers are set. */
@@ -140,6 +136,7 @@ export function describeServiceKeySteps(
     ...keyStepBlocks(steps, { faulty, named: requiredEvents }),
     ...stallBlocks(stall),
     ...(hasOtherCalls ? drawCalls(calls, failed) : []),
+    ...(recording.ended.verdict === 'no progress' ? serviceSummary(all, calls) : []),
   ];
 }
 
@@ -182,7 +179,9 @@ export function describeServiceRun(
     ),
     ...stallBlocks(stall),
     ...(failed === null ? [] : drawCalls(calls, failed)),
-    ...serverTable(serversAt(all, all.length)),
+    ...(ended.verdict === 'no progress'
+      ? serviceSummary(all, calls)
+      : serverTable(serversAt(all, all.length))),
   ];
 }
 

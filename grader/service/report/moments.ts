@@ -108,6 +108,12 @@ export function senderOf(event: ServiceEvent): number | undefined {
   return 'sentAt' in event ? event.sentAt : undefined;
 }
 
+/** True if a server becomes leader. */
+export function isElection({ event, log }: ServiceMoment): boolean {
+  if (event.kind !== 'log' || event.state.role !== 'leader') return false;
+  return log.role !== 'leader' || log.currentTerm !== event.state.currentTerm;
+}
+
 export function lastIndexOf({ snapshotIndex, entries }: ServerLog): number {
   return snapshotIndex + entries.length;
 }

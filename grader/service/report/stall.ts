@@ -5,7 +5,9 @@
  * leave them out, and finds the step at which a retry gets stuck. A moment is an event with its context.
  */
 import { counted } from '../../base/text/words.ts';
+import { millisecondsText } from '../../run/report/stall/cluster-summary.ts';
 import { nameOf } from '../../trace/server-name.ts';
+import { armedTimers } from './armed-timers.ts';
 import type { RecordedCall } from './calls.ts';
 import { packetOf, type ServiceMoment } from './moments.ts';
 import { serversAt } from './servers.ts';
@@ -13,11 +15,16 @@ import { serversAt } from './servers.ts';
 /** The number of times that each kind of step is shown, so that the reader sees the repetition. */
 const ROUNDS_SHOWN = 2;
 
+/** The handouts allow pauses of up to 1 s. One of this length takes a good part of the 10 s that a call has. */
+const LONG_PAUSE_MS = 2_000;
+
 export interface ServiceStall {
   /** The step to look at first. */
   readonly moment: ServiceMoment;
   /** A remark on that step, if it is unusual. It completes the sentence "In #7, …". */
   readonly remark: string | null;
+  /** Set if that step has set a timer which outlasts the call's time. */
+  readonly isLongPause?: true;
   /** The observations for a report. */
   readonly sentences: readonly string[];
   /** The steps after the call that only repeat earlier ones. */
@@ -25,8 +32,8 @@ export interface ServiceStall {
 }
 
 /**
- * Explains why a call never returned: its client has no timer, or its retries get stuck. Returns `null` if the client
- * took no step.
+ * Explains why a call never returned: its client has no timer, pauses too long, or its retries get stuck. Returns
+ * `null` if the client took no step.
  */
 export function stallIn(
   moments: readonly ServiceMoment[],
@@ -45,7 +52,8 @@ export function stallIn(
   const repetitions = repetitionsIn(afterFaults);
   const duringCall = clientSteps.filter(({ event }) => event.n >= call.calledAt);
 
-  if (!hasTimer(clientSteps)) {
+  const timer = armedTimers(clientSteps.map(({ event }) => event)).get(call.client);
+  if (timer === undefined) {
     // The step that should have set the timer: the last timeout, or else the start of the call.
     const asleep =
       duringCall.findLast(({ event }) => isTimeout(event)) ?? duringCall[0] ?? lastStep;
@@ -56,8 +64,16 @@ export function stallIn(
     return { moment: asleep, remark, sentences: [text], repetitions };
   }
 
-  const lastShown = duringCall.findLast((step) => !repetitions.has(step)) ?? lastStep;
   const traffic = trafficText(duringCall, call);
+  const sleeps = clientSteps.find(({ event }) => event === timer.event);
+  if (sleeps !== undefined && timer.ms > LONG_PAUSE_MS) {
+    repetitions.delete(sleeps);
+    const remark = `${name} set its timer to ${millisecondsText(timer.ms)}, and the time for its call ran out before that timer fired`;
+    const sentences = [traffic, `In #${sleeps.event.n}, ${remark}.`];
+    return { moment: sleeps, remark, isLongPause: true, sentences, repetitions };
+  }
+
+  const lastShown = duringCall.findLast((step) => !repetitions.has(step)) ?? lastStep;
   const end = findDeadEnd(afterFaults, call.client, leaderAfter(moments), repetitions);
   if (end === null) return { moment: lastShown, remark: null, sentences: [traffic], repetitions };
   repetitions.delete(end.moment);
@@ -97,20 +113,22 @@ function findDeadEnd(
       remark: `${name} had a timeout, but its retries do not reach ${leaderName}`,
     };
   }
-  // Follow the retry before the last one, because the end of the run may have cut the last one short.
+  // Follow the packet before the last one, because the end of the run may have cut the last one short.
   const start = arrivals.at(-2);
   if (start === undefined) return null;
   const caused = stepsCausedBy(start, afterFaults);
-  const answer = caused.findLast(({ node }) => node === client);
+  // The packet may be a retry, the call's first request, or a late one of an earlier call. Only its event is certain.
+  const request = `its packet of #${start.origin}`;
+  const answer = caused.find(({ node }) => node === client);
   if (answer !== undefined)
     return {
       moment: answer,
-      remark: `${name} got the answer to a retry, but the call stayed open`,
+      remark: `${name} got an answer to ${request}, but the call stayed open`,
     };
   const moment = caused.findLast(({ node }) => node === leader) ?? start;
   return {
     moment,
-    remark: `${leaderName} took its last step for a retry, but ${name} got no answer to it`,
+    remark: `${leaderName} took its last step for the packet of #${start.origin}, but ${name} got no answer to it`,
   };
 }
 
@@ -126,15 +144,6 @@ export function stepsCausedBy(
 
 function isTimeout(event: ServiceMoment['event']): boolean {
   return event.kind === 'client' && event.input.type === 'timeout';
-}
-
-/** True if the client has set its timer in or after its last timeout. */
-function hasTimer(clientSteps: readonly ServiceMoment[]): boolean {
-  const lastSet = clientSteps.findLastIndex(
-    ({ event }) => event.kind === 'client' && event.effects.some(({ type }) => type === 'setTimer'),
-  );
-  const lastTimeout = clientSteps.findLastIndex(({ event }) => isTimeout(event));
-  return lastSet >= 0 && lastSet >= lastTimeout;
 }
 
 /** `During this call, c1 sent 40 packets to s1. It got nothing.` */

@@ -9,6 +9,7 @@ import { capitalized } from '../../base/text/words.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { Cited } from '../paper.tsx';
 import { EventCode, type EventCodeProps } from './event-code.tsx';
+import { StalledCluster } from './stalled-cluster.tsx';
 
 interface FlightFrameProps extends EventCodeProps {
   readonly ended?: RunEnding | null;
@@ -53,6 +54,7 @@ export function FlightFrame({ ended, controls, children, ...shown }: FlightFrame
       </header>
       <main>
         <div class="run-pane">
+          {!isOfShortest && <StalledCluster blocks={about.cluster ?? []} />}
           {children}
           <About {...shown} />
         </div>

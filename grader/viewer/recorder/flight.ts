@@ -7,6 +7,7 @@
 
 import type { RunBlock } from '../../run/report/blocks.ts';
 import { type CodeFocus, type FailureDetails, reportParts } from '../../run/report/failure-text.ts';
+import { splitKeySteps } from '../../run/report/key-steps.ts';
 import type { CodeListing } from '../../run/report/listing.ts';
 import type { TraceLine } from '../../trace/lines.ts';
 import type { StepRule } from '../spec/rules.ts';
@@ -26,6 +27,8 @@ export interface Flight {
   readonly faulty?: NamedStep | undefined;
   /** The first sentences of the report, for the page's header. They are about the same run as `faulty`. */
   readonly lead?: readonly string[];
+  /** The cluster at the end of that run, if it made no progress. */
+  readonly cluster?: readonly RunBlock[];
   /** The student's code that ran in each event of that run. */
   readonly listing?: CodeListing | undefined;
   /** If the run is too long to draw, the page lists the report's most important steps instead. */
@@ -88,14 +91,16 @@ export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight 
   const { scenario, run, about = '', specification = [], keySteps = [], listing, replay } = failure;
   const seed = replay === null ? '' : `, seed ${run.seed}`;
   const title = `${scenario.id} ${scenario.name}${seed}`;
+  const { events, cluster } = splitKeySteps(keySteps);
   return {
     title,
     story: about,
     specification,
     faulty: namedStepIn(failure),
     lead: leadOf(failure),
+    cluster,
     listing,
-    report: hasRun(traces) ? undefined : { keySteps },
+    report: hasRun(traces) ? undefined : { keySteps: events },
     replay,
     traces,
   };

@@ -13,10 +13,10 @@ import { shortBlocks, shortCode } from '../../grade/report-limits.ts';
 import type { RunBlock } from '../../run/report/blocks.ts';
 import type { ConsoleLines } from '../../run/report/console-lines.ts';
 import type { CodeReport } from '../../run/report/failure-text.ts';
+import { finalServers } from '../../run/report/final-servers.ts';
 import { describeLastSteps } from '../../run/report/last-steps.ts';
 import { plainText } from '../../run/report/plain-text.ts';
 import { describeKeySteps, type KeyStepOptions } from '../../run/report/raft-steps.ts';
-import { serverTable } from '../../run/report/server-table.ts';
 import { describeShortRun } from '../../run/report/short-run.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import {
@@ -75,7 +75,7 @@ export function describeFailedRun(
   const mistake = describeMistake({ ...recording, ended: result }, subject, { ...options, output });
   return {
     ...mistake,
-    steps: shortBlocks([...last, ...serverTable(recording.events)]),
+    steps: shortBlocks([...last, ...finalServers(result.verdict, recording)]),
     shorter: null,
   };
 }
@@ -132,5 +132,6 @@ export function describeSchedule(
   if (ended === null) return { steps: [], events, untimed, ended, output };
   const run = { steps: schedule.steps.length, run: schedule, events, untimed, ended };
   const shown = describeShortRun(name === undefined ? run : { ...run, name }, output);
-  return { steps: shortBlocks([...shown, ...serverTable(events)]), events, untimed, ended, output };
+  const steps = shortBlocks([...shown, ...finalServers(ended.verdict, run)]);
+  return { steps, events, untimed, ended, output };
 }
