@@ -8,14 +8,21 @@ import {
   hasDummyEntry,
   startsWithDummy,
 } from '../checkers/properties/disk-comparison.ts';
-import type { RunEnding, StepEvent } from '../trace/event.ts';
+import { type FaultEvent, INVALID_PATH, type RunEnding, type StepEvent } from '../trace/event.ts';
+import { sameJson } from '../trace/json.ts';
 import type { Recorded } from '../trace/lines.ts';
 import { nameOf } from '../trace/server-name.ts';
+import type { HandlerEvent } from './repeat-step.ts';
 import type { SuspectStep } from './suspect-step.ts';
 
 /** Returns the step that made a dummy entry, if that entry can explain the failure. */
 export function dummyEntryIn({ events }: Recorded, ended: RunEnding): SuspectStep | null {
   const steps = events.filter((event) => event.kind === 'step');
+  const last = events.at(-1);
+  if (last?.kind === 'fault' && isMalformedDummy(last, steps)) {
+    const remark = `${nameOf(last.server)} had an entry before it got any. If that is a dummy entry, leave it out. ${DUMMY_IN_STATE}`;
+    return { ...blame(last, ['state', 'log']), remark };
+  }
   const isAboutDummy = ended.rule?.id === 'no-dummy-entry';
   const start = steps.find((step) => step.before === null && startsWithDummy(step.state));
   const persisting = steps.find((step) => dummyPersistIn(step) >= 0);
@@ -31,7 +38,13 @@ export function dummyEntryIn({ events }: Recorded, ended: RunEnding): SuspectSte
   return { ...blame(persisting, path), remark: isAboutDummy ? undefined : remark };
 }
 
-function blame(event: StepEvent, path: readonly string[]): SuspectStep {
+/** True if the first start of a server has failed on the first entry of its log, as it does on `{ term: -1 }`. */
+function isMalformedDummy(fault: FaultEvent, steps: readonly StepEvent[]): boolean {
+  const isFirstStart = !steps.some(({ server }) => server === fault.server);
+  return isFirstStart && sameJson(fault[INVALID_PATH]?.slice(0, 3), ['state', 'log', '0']);
+}
+
+function blame(event: HandlerEvent, path: readonly string[]): SuspectStep {
   return { event, path, hasNoDecision: true, readsOwnFields: false };
 }
 

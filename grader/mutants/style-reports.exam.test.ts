@@ -1,10 +1,11 @@
-/** Where the reports point in four students' styles of code. */
+/** Where the reports point in five students' styles of code. */
 import { expect, it } from 'vitest';
 import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
 import { load } from '../sandbox/load/load.ts';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
 import { CLASSES_MISTAKES, classesRaft } from './classes.test-helper.ts';
 import { FUNCTIONAL_MISTAKES, functionalRaft } from './functional.test-helper.ts';
+import { MIT_MISTAKES, mitRaft } from './mit.test-helper.ts';
 import { scenariosUpTo } from './omissions.test-helper.ts';
 import {
   type CensusRow,
@@ -39,6 +40,7 @@ describeSlow("the census in students' styles", () => {
     ['roles', rolesRaft, ROLES_MISTAKES, [39, 45]],
     ['roles-unseen', rolesRaft, UNSEEN_MISTAKES, [31, 35]],
     ['functional', functionalRaft, FUNCTIONAL_MISTAKES, [24, 28]],
+    ['mit', mitRaft, MIT_MISTAKES, [0, 0]],
   ] as const)(
     'misses only the known cases: %s',
     { timeout: LONG_MS },

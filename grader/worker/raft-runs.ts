@@ -76,7 +76,7 @@ function describeJob(
   if (isLocal && result.verdict === 'passed') {
     const events = result.recording?.events ?? [];
     const steps = shortBlocks(indented(linesOfRun(events, output)));
-    const sent = countSent(messagesIn(events));
+    const sent = { ...countSent(messagesIn(events)), writes: countWrites(events) };
     return { ...descriptionOf({ ...result, recording: null }), steps, sent };
   }
 
@@ -122,6 +122,11 @@ function messagesIn(events: readonly TraceEvent[]): readonly Message[] {
     .flatMap((event) => (event.kind === 'step' ? event.effects : []))
     .flatMap((effect) => (effect.type === 'send' ? effect.message : []))
     .filter((message) => writeIn(message) === null);
+}
+
+function countWrites(events: readonly TraceEvent[]): number {
+  const effects = events.flatMap((event) => (event.kind === 'step' ? event.effects : []));
+  return effects.filter(({ type }) => type === 'persist').length;
 }
 
 function hashOf(events: readonly TraceEvent[], alive: () => void): string {

@@ -11,10 +11,12 @@ import { checkCompiler } from '../../sandbox/compile/compiler.ts';
 import { announced, printBuildNotes } from '../common/building.ts';
 import { adviceToInit } from '../common/own-work.ts';
 import { withoutRules } from '../common/selection.ts';
-import { print } from '../common/terminal.ts';
+import { paint, print } from '../common/terminal.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { courseWorkers } from './course-workers.ts';
-import { PlainPrinter } from './play-labs.ts';
+import { leftToLearn } from './left-to-learn.ts';
+import { rowsOf } from './plain-output.ts';
+import { PlainPrinter, terminalSize } from './play-labs.ts';
 import { LOCAL_OPTIONS } from './round-options.ts';
 import { inThisProcess, inWorkers } from './workers.ts';
 
@@ -67,15 +69,15 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     }
     const printer = new PlainPrinter(open);
     const { onResults } = printer;
-    const hasPassed = await printer.play(
-      new LabRound(choice, {
-        workers: announced(workers, printer.progress),
-        ...LOCAL_OPTIONS,
-        signal: running.signal,
-        mayStop: true,
-        onResults,
-      }),
-    );
+    const round = new LabRound(choice, {
+      workers: announced(workers, printer.progress),
+      ...LOCAL_OPTIONS,
+      signal: running.signal,
+      mayStop: true,
+      onResults,
+    });
+    const hasPassed = await printer.play(round);
+    print(rowsOf(await leftToLearn(round), { size: terminalSize(), paint }));
     if (advice !== null) print(['', advice]);
     return hasPassed;
   } finally {

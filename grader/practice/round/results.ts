@@ -8,7 +8,7 @@ import { plainly } from '../../base/text/visible.ts';
 import { counted } from '../../base/text/words.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import { applyBasis } from '../../run/basis.ts';
-import { hasFeature, kindOf, type Lab, supports } from '../../run/lab.ts';
+import { hasFeature, isRaftLab, kindOf, type Lab, supports } from '../../run/lab.ts';
 import { earnedBy, gradeLab, type LabGrade, type ScenarioGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
@@ -333,6 +333,8 @@ function nextCommands(
   if (results.isWatched)
     lines.push(`Many more seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`);
   else lines.push(`${moreSeedsCommand(results)}${option}`);
+  if (results.isWatched && isRaftLab(newest))
+    lines.push(`Your costs beside the reference's: npx raft-lab lab ${newest.id}${option}`);
   if (supports(newest, 'search'))
     lines.push(`A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`);
   if (supports(newest, '--raft'))

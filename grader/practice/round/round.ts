@@ -17,7 +17,6 @@ import {
 } from '../../grade/scenario-jobs.ts';
 import {
   fileOf,
-  kindOf,
   type Lab,
   labsFor,
   mainFilesOf,
@@ -26,8 +25,6 @@ import {
 } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
-import { plainText } from '../../run/report/plain-text.ts';
-import { sentText } from '../../run/report/sent-messages.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -37,6 +34,7 @@ import type { Workload } from './batch.ts';
 import { findUnlucky, moreSeedsOf, seedJobs } from './more-seeds.ts';
 import { type FailedStep, isWorse, nextFailure } from './next-failure.ts';
 import { type PathStep, pathOf } from './path.ts';
+import { printedLines } from './printed.ts';
 import { type ReportListener, RoundReporter } from './reporter.ts';
 import { type LabChoice, type LabResults, noResults, stopText } from './results.ts';
 import type { RoundOptions } from './round-options.ts';
@@ -103,7 +101,7 @@ export class LabRound {
       this.#update({ problem: error.message });
     }
     signal.throwIfAborted();
-    this.#update({ isPlaying: false, slowCode: slowCodeLines(this.#spent) });
+    this.#update({ isPlaying: false, slowCode: slowCodeLines(this.#spent, this.#runner?.size ?? 1) });
   }
 
   /**
@@ -175,6 +173,12 @@ export class LabRound {
     return grade.verdict !== 'passed';
   }
 
+  /** Does a job that no points depend on, during or after {@link play}. Returns `undefined` if it had to be killed. */
+  async doJob(lab: Lab, job: RunJob): Promise<JobReport | undefined> {
+    const [report] = await this.#do(lab, [job]).catch(ifKilled(() => []));
+    return report;
+  }
+
   /** Waits for the type errors. {@link play} does not, so they delay no verdict. */
   async typesChecked(): Promise<void> {
     await this.#typeCheck;
@@ -214,7 +218,9 @@ export class LabRound {
     ]);
     if (stopped !== null) return this.#update({ stopped });
     await this.#reporter.keepFinding();
-    if (this.#results.showsOutput && this.#results.next === null) await this.#collectOutput();
+    const [lab] = this.#results.labs;
+    if (lab !== undefined && this.#results.showsOutput && this.#results.next === null)
+      this.#update({ printed: await printedLines(lab, (job) => this.doJob(lab, job)) });
   }
 
   /** Resolves with the reason to stop, as soon as there is one. */
@@ -226,27 +232,6 @@ export class LabRound {
         if (text !== null) resolve(text);
       };
       this.#onUpdate();
-    });
-  }
-
-  /** Plays the first run again, to show what the student's code prints and sends. */
-  async #collectOutput(): Promise<void> {
-    const [lab] = this.#results.labs;
-    const scenario = lab?.scenarios[0]?.id;
-    if (lab === undefined || scenario === undefined || kindOf(lab).form !== 'code') return;
-    const job: RunJob = { kind: 'describe', scenario, seed: 1, traceUpTo: 0, isLocal: true };
-    // The output comes from the script alone, so a search that has passed need not run again.
-    const [report] = await this.#do(lab, [{ ...job, skipsSearch: true }]).catch(ifKilled(() => []));
-    if (report?.kind !== 'described') return;
-    const { steps, sent } = report;
-    const heading = `Your code printed this in ${scenario}, with seed 1:`;
-    // A search has no single run, and its script may be empty.
-    const hasRun = sent !== undefined && lab.scenarios[0]?.search === undefined;
-    this.#update({
-      printed: [
-        ...(steps.length === 0 ? [] : ['', heading, ...plainText(steps)]),
-        ...(hasRun ? ['', sentText(scenario, 1, sent)] : []),
-      ],
     });
   }
 

@@ -1,16 +1,22 @@
 import { expect, it } from 'vitest';
 import { slowCodeLines } from './time-spent.ts';
 
-const batch = { totalMs: 2_000, handlerMs: { restart: 200, clientRequest: 1_400 }, cloneMs: 0 };
+const batch = { totalMs: 4_000, handlerMs: { restart: 400, clientRequest: 2_800 }, cloneMs: 0 };
 
 it('names structuredClone, or else the slowest handler', () => {
-  expect(slowCodeLines([batch, { ...batch, cloneMs: 1_200 }])[0]).toMatch(
+  expect(slowCodeLines([batch, { ...batch, cloneMs: 2_400 }], 1)[0]).toMatch(
     /^Your handlers took 80% of the time, structuredClone alone 30%\./,
   );
-  expect(slowCodeLines([batch, batch])[0]).toContain('clientRequest alone 70%.');
+  expect(slowCodeLines([batch, batch], 1)[0]).toContain('clientRequest alone 70%.');
 });
 
-it('says nothing about a short wait, or if the grader took the time', () => {
-  expect(slowCodeLines([batch])).toEqual([]);
-  expect(slowCodeLines([{ ...batch, totalMs: 4_000 }])).toEqual([]);
+it('says nothing about a short wait, also if many workers have shared the time', () => {
+  expect(slowCodeLines([batch], 1)).toEqual([]);
+  expect(slowCodeLines([batch, batch], 4)).toEqual([]);
+});
+
+it('says nothing if the grader took the time, even about code that clones', () => {
+  const long = { totalMs: 60_000, handlerMs: { clientRequest: 20_400 } };
+  expect(slowCodeLines([{ ...long, cloneMs: 0 }], 1)).toEqual([]);
+  expect(slowCodeLines([{ ...long, cloneMs: 12_000 }], 1)).toEqual([]);
 });

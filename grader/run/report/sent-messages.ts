@@ -7,6 +7,8 @@ export interface SentTotals {
   readonly messages: number;
   /** Their size as JSON in UTF-8. */
   readonly bytes: number;
+  /** The `persist` effects of a Raft. */
+  readonly writes?: number;
 }
 
 export function countSent(messages: readonly object[]): SentTotals {
