@@ -35,7 +35,7 @@ export function silentLeaderIn(steps: readonly StepEvent[], run: RunInfo): Suspe
       );
     const leftOut = servers.filter((peer) => peer !== server && !hasContacted(peer));
     if (leftOut.length === 0) continue;
-    const remark = `${nameOf(server)} had a heartbeat timeout, but sent no request to ${namesOf(leftOut.sort(byName))}, as in all its time as leader of term ${state.currentTerm}`;
+    const remark = `${nameOf(server)} had a heartbeat timeout, but left out ${namesOf(leftOut.sort(byName))}. As leader of term ${state.currentTerm}, it sent ${leftOut.length === 1 ? 'that server' : 'them'} no request at all`;
     return { event, path: null, remark, skipped: 'send' };
   }
   return null;

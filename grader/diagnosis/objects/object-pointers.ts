@@ -20,7 +20,7 @@ import { Dependences } from './dependences.ts';
 import type { ObjectStep } from './object-step.ts';
 import { procedureLeads, skipLeads } from './omission-leads.ts';
 import { ProgramOutline } from './outline.ts';
-import { usesThis } from './shapes.ts';
+import { passesOn, usesThis } from './shapes.ts';
 import { type BlameLead, rankReadings, type SliceOptions } from './slice.ts';
 import {
   conversionLeads,
@@ -66,8 +66,17 @@ export function objectPointers(
 
   const { leads, mistake, isGuess } = startOf(context, graph);
   const isEnd = (at: number): boolean => conversion.loaders.has(tree.callAt(at));
+  // A dispatcher that hands the message on has not computed the wrong value.
+  const handsMessageOn = ({ at }: BlameLead): boolean =>
+    mistake === 'value' &&
+    tree.siteAt(at).use.kind === 'argument' &&
+    tree.siteAt(at).node.type === 'Identifier' &&
+    fieldOf(tree.valueAt(at), 'from') !== undefined;
   const isTelling = (lead: BlameLead): boolean =>
-    lead.distance <= DISTANCE_MAX && isOwn(tree.siteAt(lead.at)) && !runsInEveryEvent(lineAt(lead));
+    lead.distance <= DISTANCE_MAX &&
+    isOwn(tree.siteAt(lead.at)) &&
+    !runsInEveryEvent(lineAt(lead)) &&
+    !handsMessageOn(lead);
   const ofConversion = conversionLeads(context);
   const ranked = [
     ...ofConversion,
@@ -77,7 +86,19 @@ export function objectPointers(
   const nearest = [...byFunction.values()].flatMap((own) => own.slice(0, 1));
   // A guess is worth naming only if the report can name all that are as good.
   const isTooVague = isGuess && nearest.length > FUNCTIONS_MAX;
-  return asPointers(isTooVague ? ofConversion : nearest.slice(0, FUNCTIONS_MAX));
+  const named = isTooVague ? ofConversion : nearest.slice(0, FUNCTIONS_MAX);
+  const source = mistake === 'value' && !step.hasFailed ? computationIn(named, tree) : [];
+  return [...asPointers(source), ...asPointers(named.filter((one) => !source.includes(one)))];
+}
+
+/**
+ * If the nearest line only passes a wrong value on, returns the next one if that has computed it. A report and its picture
+ * then begin there.
+ */
+function computationIn([first, next]: readonly BlameLead[], tree: CallTree): readonly BlameLead[] {
+  if (first === undefined || next === undefined || !passesOn(tree.siteAt(first.at))) return [];
+  const isSameValue = Object.is(tree.valueAt(first.at), tree.valueAt(next.at));
+  return isSameValue && !passesOn(tree.siteAt(next.at)) ? [next] : [];
 }
 
 function hasRunMethod(readings: readonly ProbeHit[]): boolean {

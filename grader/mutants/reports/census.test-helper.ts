@@ -18,7 +18,7 @@ import type { Scenario } from '../../run/scenario.ts';
 import { shortestRun } from '../../run/search/shortest-run.ts';
 import { recordingOf } from '../../run/search/shrink.ts';
 import type { Subject } from '../../run/subject.ts';
-import { isServiceTrace } from '../../service/trace/lines.ts';
+import { isServiceTrace, readServiceRecording } from '../../service/trace/lines.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { type Flight, flightOf, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
@@ -34,6 +34,7 @@ import {
   changedPlaces,
 } from './changed-code.test-helper.ts';
 import { changesInEvents, changesInServiceTrace, falseClaimsIn } from './claims.test-helper.ts';
+import { falseFactsIn, falseRowsIn, falseServiceFactsIn } from './facts.test-helper.ts';
 import { linesNearTop } from './first-screen.test-helper.ts';
 import { growthOf, linesIn, picturedEvents } from './pictured-code.test-helper.ts';
 
@@ -49,7 +50,7 @@ export interface FirstReport {
   readonly marked: number | undefined;
   /** The data of its picture. */
   readonly flight: Flight;
-  /** The sentences about fields of the state, and about acts such as a deletion, that its run contradicts. */
+  /** The sentences about fields of the state, acts such as a deletion, and other facts, that its run contradicts. */
   findFalseClaims(): readonly string[];
 }
 
@@ -122,7 +123,7 @@ export function reportOf(
     picture: `out/${scenario.id}.html`,
   };
   const { details, traces } = describedFailure(brief, lab, described);
-  const { run, code = [], focus } = details;
+  const { run, code = [], focus, keySteps = [] } = details;
   return {
     text: [run.text, ...code].join('\n'),
     rows: fittedReport(details, { columns: 100, rows: Infinity }, unpainted),
@@ -131,7 +132,10 @@ export function reportOf(
     findFalseClaims() {
       const trace = traces.shortest ?? traces.whole;
       if (trace !== null && isServiceTrace(trace))
-        return falseClaimsIn(code, changesInServiceTrace(trace));
+        return [
+          ...falseClaimsIn(code, changesInServiceTrace(trace)),
+          ...falseServiceFactsIn(code, readServiceRecording(trace).events),
+        ];
       const events = trace === null ? playAgain() : readRecording(trace).events;
       const steps = events.filter((event) => event.kind === 'step');
       // A verdict that blames a handler is about the last step.
@@ -140,6 +144,8 @@ export function reportOf(
       return [
         ...falseClaimsIn(code, changesInEvents(events)),
         ...falseActsIn([verdict, ...code, ...ofSteps.slice(-PICTURED_EVENTS)], events),
+        ...falseFactsIn(code, events),
+        ...(run.verdict === 'no progress' && steps.length > 0 ? falseRowsIn(keySteps, events) : []),
       ];
     },
   };

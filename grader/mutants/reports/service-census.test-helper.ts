@@ -1,5 +1,6 @@
 /** The mistakes of the census of lab 3, and their first reports. */
 import { join } from 'node:path';
+import { expect } from 'vitest';
 import { bundle } from '../../sandbox/compile/bundle.ts';
 import { loadService } from '../../sandbox/load/load-service.ts';
 import { ROOT } from '../../sandbox/root.ts';
@@ -64,6 +65,8 @@ export async function serviceRowOf(mistake: ServiceMistake): Promise<CensusRow |
   const { id, step, folder, wrong: edits } = mistake;
   const subject = loadService(await bundle(folder, { main: 'kv.ts', edits, isQuoted: true }));
   const report = firstServiceReport(step, subject);
+  const text = report?.rows.join('\n') ?? '';
+  if (text.includes('Verdict: no progress')) expect.soft(text, id).toMatch(/server +role +term/);
   return report && censusRow(id, report, mistake);
 }
 

@@ -13,6 +13,7 @@ import { diskAfter, emptyDisk, snapshotIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { type ItemBlock, type RunBlock, sentence } from './blocks.ts';
 import { indexTexts } from './changes.ts';
+import { byName } from './stall/traffic.ts';
 import { diskText } from './story.ts';
 import { timersAfter } from './timers.ts';
 import { heldText, spanText } from './words.ts';
@@ -65,7 +66,7 @@ export function logFacts(events: readonly TraceEvent[]): RunBlock[] {
   const rows = [...byLog].map(
     ([log, owners]): ItemBlock => ({
       kind: 'facts',
-      text: `${namesOf(owners.map(([server]) => server))}: ${log}`,
+      text: `${namesOf(owners.map(([server]) => server).sort(byName))}: ${log}`,
     }),
   );
   return rows.length === 0 ? [] : [sentence('The logs:'), ...rows];

@@ -108,10 +108,9 @@ function findDeadEnd(
       (one) => one.node === client && isTimeout(one.event) && !repetitions.has(one),
     );
     if (moment === undefined) return null;
-    return {
-      moment,
-      remark: `${name} had a timeout, but its retries do not reach ${leaderName}`,
-    };
+    const hasRetried = 'effects' in moment.event && moment.event.effects.some(isSend);
+    const failure = hasRetried ? `its retries do not reach ${leaderName}` : 'sent nothing';
+    return { moment, remark: `${name} had a timeout, but ${failure}` };
   }
   // Follow the packet before the last one, because the end of the run may have cut the last one short.
   const start = arrivals.at(-2);
@@ -140,6 +139,10 @@ export function stepsCausedBy(
   const caused = new Map<number | undefined, ServiceMoment>([[start.event.n, start]]);
   for (const moment of moments) if (caused.has(moment.origin)) caused.set(moment.event.n, moment);
   return [...caused.values()];
+}
+
+function isSend({ type }: { readonly type: string }): boolean {
+  return type === 'send';
 }
 
 function isTimeout(event: ServiceMoment['event']): boolean {

@@ -8,6 +8,7 @@ import type { Message, ServerId, TimerName } from '../../../../skeleton/contract
 import { withCommas } from '../../../base/text/with-commas.ts';
 import { counted } from '../../../base/text/words.ts';
 import { hasName } from '../../../checkers/extensions/bodies.ts';
+import { configurationAt } from '../../../checkers/servers.ts';
 import { ADMINISTRATOR } from '../../../trace/administrator.ts';
 import type { StepEvent, TraceEvent } from '../../../trace/event.ts';
 import { lastIndex, lastTerm, snapshotIndex } from '../../../trace/log.ts';
@@ -29,7 +30,12 @@ export function clusterSummary({ run, events }: RunEvents): RunBlock[] {
   const nodes = run.servers.filter((id) => id !== ADMINISTRATOR).sort(byName);
   const puppets = nodes.filter((id) => run.puppets.includes(id));
   const scripted = puppets.length === 0 ? '' : ` The scenario plays ${namesOf(puppets)}.`;
-  const roleOf = (id: string): string | undefined => servers.get(id)?.state?.role;
+  // A leader or a candidate has something to say to each server of its configuration.
+  const isExpected = (from: string, to: string): boolean => {
+    const state = servers.get(from)?.state;
+    if (!state || state.role === 'follower') return false;
+    return configurationAt(state, lastIndex(state), run.initial).servers.includes(to);
+  };
   return [
     sentence(`${clusterHeading(end, describeElections(steps))}${scripted}`),
     { kind: 'table', rows: serverRows(servers, events) },
@@ -39,7 +45,7 @@ export function clusterSummary({ run, events }: RunEvents): RunBlock[] {
       nodes,
       sent: events.flatMap(transmissionsIn),
       cut: changes.findLast((change) => change.type === 'links')?.cut ?? [],
-      isExpected: (from) => roleOf(from) === 'leader' || roleOf(from) === 'candidate',
+      isExpected,
     }),
   ];
 }

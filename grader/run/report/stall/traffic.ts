@@ -41,7 +41,7 @@ export function byName(one: string, other: string): number {
   return one.length - other.length || Number(one > other) - Number(one < other);
 }
 
-/** A heading, and a row for each sender: `s1 sent 20 heartbeats each to s2 and s3; nothing to s4 (cut)`. */
+/** A heading, and a row for each sender: `s1 sent 20 heartbeats each to s2 and s3; nothing to s4 (link cut)`. */
 export function trafficBlocks(traffic: RunTraffic): RunBlock[] {
   const { end, nodes, sent } = traffic;
   const recent = sent.filter(({ at }) => at >= end - STRETCH_MS);
@@ -77,10 +77,12 @@ function linksOf(
   });
 }
 
-/** Receivers that got the same kinds of message share a clause. Those that got nothing come last. */
+/** Receivers share a clause if they got the same kinds of message, and about as many. Those that got nothing come last. */
 function describeLinks(links: readonly LinkTraffic[]): string {
-  const keyOf = ({ isCut, kinds }: LinkTraffic): string =>
-    JSON.stringify([isCut, ...[...kinds.keys()].sort()]);
+  const totalOf = ({ kinds }: LinkTraffic): number => [...kinds.values()].flat().length;
+  const most = Math.max(...links.map(totalOf));
+  const keyOf = (link: LinkTraffic): string =>
+    JSON.stringify([link.isCut, 2 * totalOf(link) >= most, ...[...link.kinds.keys()].sort()]);
   const ordered = links.toSorted((one, other) => Number(isSilent(one)) - Number(isSilent(other)));
   return [...Map.groupBy(ordered, keyOf).values()].map(describeAlike).join('; ');
 }
@@ -89,7 +91,7 @@ function isSilent({ kinds }: LinkTraffic): boolean {
   return kinds.size === 0;
 }
 
-/** `19–20 heartbeats, 1 snapshot each to s2 and s3 (cut)` */
+/** `19–20 heartbeats, 1 snapshot each to s2 and s3 (links cut)` */
 function describeAlike(links: readonly LinkTraffic[]): string {
   const [first] = links;
   const amounts = [...(first?.kinds ?? [])].map(([many, [example]]) => {
@@ -100,5 +102,6 @@ function describeAlike(links: readonly LinkTraffic[]): string {
   });
   const each = links.length > 1 && amounts.length > 0 ? ' each' : '';
   const receivers = namesOf(links.map(({ to }) => to));
-  return `${amounts.join(', ') || 'nothing'}${each} to ${receivers}${first?.isCut ? ' (cut)' : ''}`;
+  const cut = links.length > 1 ? ' (links cut)' : ' (link cut)';
+  return `${amounts.join(', ') || 'nothing'}${each} to ${receivers}${first?.isCut ? cut : ''}`;
 }
