@@ -51,6 +51,7 @@ function blame(event: HandlerEvent, path: readonly string[]): SuspectStep {
 /** The index of the step's `persist` that has one more entry than its state; -1 if there is none. */
 function dummyPersistIn({ state, effects }: StepEvent): number {
   return effects.findIndex(
-    (one) => one.type === 'persist' && startsWithDummy(one.state) && hasDummyEntry(one.state, state),
+    (one) =>
+      one.type === 'persist' && startsWithDummy(one.state) && hasDummyEntry(one.state, state),
   );
 }

@@ -14,7 +14,14 @@
  */
 
 import { ownFieldLines } from './own-field-lines.ts';
-import { CALLED, describeRole, LATE_PERSIST, lineText, RETURNED, type StepFindings } from './sentences.ts';
+import {
+  CALLED,
+  describeRole,
+  LATE_PERSIST,
+  lineText,
+  RETURNED,
+  type StepFindings,
+} from './sentences.ts';
 import type { MakerLine, SourceLine, SourceLines, StepCode, StepPath } from './step-code.ts';
 import type { StepToExplain } from './suspect-step.ts';
 

@@ -20,14 +20,14 @@ import {
 import { type CoveredCall, runsInEvery } from './every-event.ts';
 import { changesInPlace, fieldsReadBy } from './field-uses.ts';
 import { guardsOf } from './guards.ts';
+import { handlerCodeOf } from './handler-code.ts';
 import { ProgramOutline } from './objects/outline.ts';
 import { StepSlice } from './objects/step-slice.ts';
-import { doubtfulFields, snapshotDriftOf } from './own-fields.ts';
 import { assigns, fieldOf, isOwn, originOf, roleOf, roleOfCaller, sets } from './origin.ts';
+import { doubtfulFields, snapshotDriftOf } from './own-fields.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains } from './program.ts';
-import { isInside } from './quotes/line-values.ts';
 import type { ProbedStep, RepeatedStep } from './repeat-step.ts';
 import type {
   EffectRole,
@@ -51,7 +51,7 @@ export function typeScriptStepCode(
   probed: RepeatedStep,
   { n, handler, path: wrong, other }: StepToExplain,
 ): StepCode {
-  const { hits, past, covered } = probed;
+  const { hits, covered } = probed;
   const ran = hits.map(({ site }) => site);
   // In lab 2H, the code that holds and releases messages runs in every event. If it is the suspect, no line is left out.
   const runsInEveryEvent = runsInEvery(withLineCoverage(other ? [] : covered, ran), wrong);
@@ -64,15 +64,7 @@ export function typeScriptStepCode(
     sites.flatMap((site) => (site && isOwn(site) ? lineOf(code, site) : []));
   const decisionLines = (decision: CodeDecision | null): SourceLines =>
     linesOf([...(decision?.reasons ?? []), decision?.site]);
-  // In `{ electionTimeout: startElection }`, the handler has another name. It is then the function that ran first.
-  const hasHandlerName = (site: ProbeSite): boolean => lineOf(code, site).within === handler;
-  const entry = ran.some(hasHandlerName) ? undefined : ran.find(isOwn);
-  // A function of one line only dispatches, as in a Raft that is built from combinators.
-  const isDispatched = entry !== undefined && isOneLiner(entry);
-  const isInHandler = (site: ProbeSite): boolean =>
-    entry === undefined || isDispatched
-      ? hasHandlerName(site)
-      : site.within?.node === entry.within?.node;
+  const { isInHandler, usersOf } = handlerCodeOf(code, ran, handler);
   // The index of the hit that set a field of the state, or the end of the call if none did.
   const assignmentIndex = (field: string): number => {
     const origin = originOf(repeated, ['state', field]);
@@ -81,10 +73,7 @@ export function typeScriptStepCode(
   return {
     spell: (name) => name,
     runsInEveryEvent,
-    pushesEffects: hits.some(
-      ({ site: { use }, value }) =>
-        use.kind === 'argument' && use.callee === 'push' && fieldOf(value, 'type') !== undefined,
-    ),
+    pushesEffects: hits.some(pushesEffect),
     originOf(path) {
       const [makers, sources] = sitesBehind(repeated, path);
       return { makers: makerLines(code, makers), sources: linesOf(sources) };
@@ -115,23 +104,31 @@ export function typeScriptStepCode(
       return linesOf([test?.site, test?.reasons.findLast((site) => !isInHandler(site))]);
     },
     conditionAgainst: (field) =>
-      decisionLines(conditionThatKept(hits, code.sites, field) ?? guardOfChange(hits, code.sites, field)),
-    conditionAgainstPersist(field) {
-      const guards = ({ use }: ProbeSite): boolean =>
-        use.kind === 'test' &&
-        mentions(use.owner, ['persist']) &&
-        !contains(use.owner as AnyNode, ({ type }) => type === 'AssignmentExpression');
-      // Look after the assignment of the field, and after the last `persist` that did run.
-      const later = ran.slice(assignmentIndex(field));
-      const persists = ({ use }: ProbeSite): boolean =>
-        use.kind === 'argument' && use.callee === 'persist';
-      return linesOf([later.slice(later.findLastIndex(persists) + 1).find(guards)]);
-    },
+      decisionLines(
+        conditionThatKept(hits, code.sites, field) ?? guardOfChange(hits, code.sites, field),
+      ),
+    conditionAgainstPersist: (field) => linesOf([guardOfPersist(ran.slice(assignmentIndex(field)))]),
     guardsOf: (path) => linesOf(guardsOf(hits, (path && originOf(repeated, path))?.made)),
     serversOtherThan: (servers) => linesOf(listsOtherThan(servers, hits)),
     returnOf: (isEarly) => decisionLines(returnOf(repeated, isEarly)),
     endOfHandler: () =>
       linesOf([hits.find((hit) => returnsStep(hit) && isInHandler(hit.site))?.site]),
+    sourcesOfCrash: () => linesOf(slice().behindCrash(isRoutine)),
+    jumpOver: (type) => linesOf([slice().jumpOver(type)]),
+    usersOf: (line) => linesOf(usersOf(line)),
+    ...ownFieldCode(code, { ...repeated, n }, slice),
+  };
+}
+
+/** Answers the questions about the fields that the student has added to the state. */
+function ownFieldCode(
+  code: ProbedCode,
+  repeated: RepeatedStep & { readonly n: number },
+  slice: () => StepSlice,
+): Pick<StepCode, 'ownFieldRead' | 'lastWriteOf' | 'driftOf'> {
+  const { hits, past } = repeated;
+  const ran = hits.map(({ site }) => site);
+  return {
     ownFieldRead(end) {
       const fields = doubtfulFields(past);
       if (fields.length === 0) return null;
@@ -147,7 +144,7 @@ export function typeScriptStepCode(
       return null;
     },
     lastWriteOf(field) {
-      for (const step of [...past, { ...repeated, n }].reverse()) {
+      for (const step of [...past, repeated].reverse()) {
         const hit = step.hits.findLast(({ site }) => writes(site, field, step));
         if (hit !== undefined) return { n: step.n, write: lineOf(code, hit.site) };
       }
@@ -159,37 +156,10 @@ export function typeScriptStepCode(
       const { step, ...numbers } = drift;
       const lastWrite = (name: string): ProbeSite | undefined =>
         step.hits.findLast(({ site }) => isOwn(site) && assigns(site, name))?.site;
-      const [write] = linesOf([lastWrite(field), lastWrite('snapshot')]);
-      return { n: step.n, ...numbers, write };
-    },
-    sourcesOfCrash: () => linesOf(slice().behindCrash().filter((site) => !isRoutine(site))),
-    jumpOver: (type) => linesOf([slice().jumpOver(type)]),
-    usersOf(line) {
-      const inner = ran.findLast(({ place }) => place.file === line.file && place.line === line.line);
-      return isDispatched && inner ? linesOf(usersOf(inner, ran, code)) : [];
+      const write = lastWrite(field) ?? lastWrite('snapshot');
+      return { n: step.n, ...numbers, write: write && lineOf(code, write) };
     },
   };
-}
-
-/**
- * Goes outwards from a site: to the last site that ran and names its function, and to the one that names that function.
- * In `when(hasWon, becomeLeader)`, a helper makes the call, so the stack does not show who asked for it.
- */
-function usersOf(inner: ProbeSite, ran: readonly ProbeSite[], code: ProbedCode): SomeSites {
-  const userOf = (site: ProbeSite | undefined): ProbeSite | undefined => {
-    const name = site && code.parsed.declaredNameAround(site.node);
-    if (!site || !name) return undefined;
-    const isUse = ({ node, use }: ProbeSite): boolean =>
-      use.kind !== 'statement' &&
-      code.parsed.declaredNameAround(node) !== name &&
-      mentions(node, [name]);
-    const uses = ran.filter(isUse);
-    // The innermost expression of the last use has the most exact line.
-    const outer = uses.at(-1);
-    return outer && uses.find(({ node }) => isInside(node, outer.node));
-  };
-  const user = userOf(inner);
-  return [user, userOf(user)];
 }
 
 /**
@@ -220,6 +190,21 @@ function makerLines(code: ProbedCode, makers: readonly MakerSite[]): readonly Ma
   return makers.flatMap(({ site, ...role }) =>
     isOwn(site) ? { ...lineOf(code, site), ...role } : [],
   );
+}
+
+/** Among some sites, the first test after the last `persist` that guards another `persist`, and no assignment. */
+function guardOfPersist(sites: readonly ProbeSite[]): ProbeSite | undefined {
+  const guards = ({ use }: ProbeSite): boolean =>
+    use.kind === 'test' &&
+    mentions(use.owner, ['persist']) &&
+    !contains(use.owner as AnyNode, ({ type }) => type === 'AssignmentExpression');
+  const persists = ({ use }: ProbeSite): boolean =>
+    use.kind === 'argument' && use.callee === 'persist';
+  return sites.slice(sites.findLastIndex(persists) + 1).find(guards);
+}
+
+function pushesEffect({ site: { use }, value }: ProbeHit): boolean {
+  return use.kind === 'argument' && use.callee === 'push' && fieldOf(value, 'type') !== undefined;
 }
 
 /** True if the student's code returns a step here. A function of one line only passes a step on, and does not count. */

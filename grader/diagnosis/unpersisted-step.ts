@@ -37,7 +37,11 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
         return n === step.n ? effects.slice(0, at) : effects;
       }),
     );
-  const blameOutdatedPersist = (event: StepEvent, at: number, lacks: keyof PersistentState): SuspectStep => {
+  const blameOutdatedPersist = (
+    event: StepEvent,
+    at: number,
+    lacks: keyof PersistentState,
+  ): SuspectStep => {
     const effect = event.effects[at];
     const stored = effect?.type === 'persist' ? effect.state[lacks] : undefined;
     const what = sameJson(stored, event.before?.[lacks])

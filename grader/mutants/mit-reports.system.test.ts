@@ -14,7 +14,7 @@ async function reportIn(id: string, edits: readonly Edit[] = []): Promise<string
   const subject = load(await bundle(folder, { edits, isQuoted: true }));
   const report = firstReportIn(labWith(labs, id), [scenarioIn(labs, id)], subject);
   expect(report?.findFalseClaims() ?? []).toEqual([]);
-  return report && report.rows.join(' ').replace(/\s+/g, ' ');
+  return report?.rows.join(' ').replace(/\s+/g, ' ') ?? null;
 }
 
 function reportOn(name: string, id: string): Promise<string | null> {
@@ -43,14 +43,26 @@ it('begins with the dummy entry in a later scenario too, and blames no other cod
 });
 
 it.each([
-  ['steps-down-in-the-same-term', '2A.25', /\(becomeFollower\).*\(AppendEntries\), where it called/],
+  [
+    'steps-down-in-the-same-term',
+    '2A.25',
+    /\(becomeFollower\).*\(AppendEntries\), where it called/,
+  ],
   ['denied-vote-restarts-the-timer', '2A.27', /│ resetElectionTimer\(/],
   ['keeps-old-votes', '2A.16', /│ if \(!rf\.votesGranted\.includes/],
-  ['loop-ends-at-the-leader', '2B.1', /no request at all.*\(broadcast\).* after \S+ s and \d\d elections/],
+  [
+    'loop-ends-at-the-leader',
+    '2B.1',
+    /no request at all.*\(broadcast\).* after \S+ s and \d\d elections/,
+  ],
   ['next-index-too-high', '2B.1', /Look at raft.ts:\d+ \(becomeLeader\)/],
   ['restart-loses-an-entry', '2C.24', /another log than its disk has.*│ if \(disk\.log\.length/],
   ['last-applied-stays', '2D.9', /left lastApplied at 0.* that lastApplied of s\d reaches/],
-  ['cuts-after-the-new-base', '2D.18', /│ rf\.log = rf\.log\.slice\(index.*Rule: A snapshot replaces/],
+  [
+    'cuts-after-the-new-base',
+    '2D.18',
+    /│ rf\.log = rf\.log\.slice\(index.*Rule: A snapshot replaces/,
+  ],
 ])('explains %s', async (name, id, expected) => {
   expect(await reportOn(name, id)).toMatch(expected);
 });
@@ -74,7 +86,11 @@ it('mentions another added field only if the wrong value depends on it', async (
   const unrelated = [
     ...inFunction('Make', 'base: 0,', 'base: 0, seen: 7,'),
     { file: 'raft.ts', find: lastIndex, replace: 'lastLogIndex: rf.log.length,' },
-    { file: 'raft.ts', find: '  rf.currentTerm++;', replace: '  rf.currentTerm++;\n  rf.seen = rf.seen + 1;' },
+    {
+      file: 'raft.ts',
+      find: '  rf.currentTerm++;',
+      replace: '  rf.currentTerm++;\n  rf.seen = rf.seen + 1;',
+    },
   ];
   expect(await reportIn('2B.56', unrelated)).not.toContain('`seen`');
 });

@@ -53,14 +53,22 @@ export const MIT_MISTAKES: MistakesByLab = {
     'vote-not-cleared': inFunction('becomeFollower', '  rf.votedFor = null;\n', ''),
     'reply-has-the-old-term': inFunction('RequestVote', '  reply.term = rf.currentTerm;\n', ''),
     'half-is-a-majority': inFunction('onVoteReply', 'length > env', 'length >= env'),
-    'counts-a-vote-twice': inFunction('onVoteReply', ' || rf.votesGranted.includes(reply.from)', ''),
+    'counts-a-vote-twice': inFunction(
+      'onVoteReply',
+      ' || rf.votesGranted.includes(reply.from)',
+      '',
+    ),
     'stale-vote-counts': inFunction('onVoteReply', ' || reply.term !== rf.currentTerm', ''),
     'ticks-once': inFunction(
       'ticker',
       "  out.push({ type: 'setTimer', timer: 'heartbeat', ms: 100 });\n",
       '',
     ),
-    'heartbeat-leaves-the-timer': inFunction('AppendEntries', '  resetElectionTimer(out, env);\n', ''),
+    'heartbeat-leaves-the-timer': inFunction(
+      'AppendEntries',
+      '  resetElectionTimer(out, env);\n',
+      '',
+    ),
     'candidate-stays': inFunction('AppendEntries', "  rf.role = 'follower';\n", ''),
     'fixed-timeout': inFunction('resetElectionTimer', 'env.random() * 300', 'env.random()'),
     'no-vote-for-itself': inFunction('startElection', 'rf.votedFor = env.id', 'rf.votedFor = null'),
@@ -75,7 +83,11 @@ export const MIT_MISTAKES: MistakesByLab = {
     ),
     'leader-not-counted': inFunction('updateCommitIndex', 'count = 1', 'count = 0'),
     'length-as-last-index': inFunction('startElection', 'rf.log.length - 1,', 'rf.log.length,'),
-    'resends-the-previous-entry': inFunction('sendAppendEntries', 'prevLogIndex + 1 -', 'prevLogIndex -'),
+    'resends-the-previous-entry': inFunction(
+      'sendAppendEntries',
+      'prevLogIndex + 1 -',
+      'prevLogIndex -',
+    ),
     'always-truncates': inFunction(
       'AppendEntries',
       '    if (index - rf.base < rf.log.length && rf.log[index - rf.base].term === args.entries[i].term) continue;\n',
@@ -92,7 +104,11 @@ export const MIT_MISTAKES: MistakesByLab = {
       'rf.commitIndex = args.leaderCommit',
     ),
     'leader-does-not-apply': inFunction('onAppendReply', '    applier(rf, out);\n', ''),
-    'applies-the-next-entry': inFunction('applier', 'rf.lastApplied - rf.base', 'rf.lastApplied - rf.base - 1'),
+    'applies-the-next-entry': inFunction(
+      'applier',
+      'rf.lastApplied - rf.base',
+      'rf.lastApplied - rf.base - 1',
+    ),
     'accepts-with-the-length': inFunction('Start', 'rf.log.length - 1', 'rf.log.length'),
     'longer-log-wins': inFunction(
       'RequestVote',
@@ -127,10 +143,26 @@ export const MIT_MISTAKES: MistakesByLab = {
       '  rf.base = index;\n  rf.log = rf.log.slice(index - rf.base);\n',
     ),
     'base-not-installed': inFunction('InstallSnapshot', '  rf.base = last;\n', ''),
-    'base-not-loaded': inFunction('Make', 'rf.base = disk.snapshot.lastIncludedIndex', 'rf.base = 0'),
-    'snapshot-has-the-current-term': inFunction('TakeSnapshot', 'rf.log[index - rf.base].term', 'rf.currentTerm'),
-    'installs-an-old-snapshot': inFunction('InstallSnapshot', 'last <= rf.commitIndex', 'last <= rf.base'),
-    'previous-term-without-base': inFunction('sendAppendEntries', 'rf.log[prevLogIndex - rf.base]', 'rf.log[prevLogIndex]'),
+    'base-not-loaded': inFunction(
+      'Make',
+      'rf.base = disk.snapshot.lastIncludedIndex',
+      'rf.base = 0',
+    ),
+    'snapshot-has-the-current-term': inFunction(
+      'TakeSnapshot',
+      'rf.log[index - rf.base].term',
+      'rf.currentTerm',
+    ),
+    'installs-an-old-snapshot': inFunction(
+      'InstallSnapshot',
+      'last <= rf.commitIndex',
+      'last <= rf.base',
+    ),
+    'previous-term-without-base': inFunction(
+      'sendAppendEntries',
+      'rf.log[prevLogIndex - rf.base]',
+      'rf.log[prevLogIndex]',
+    ),
     'snapshot-reply-leaves-next-index': inFunction(
       'onSnapshotReply',
       '    rf.nextIndex[reply.from] = reply.matchIndex + 1;\n',

@@ -8,12 +8,16 @@ import { LEARNER_MARK } from '../../publish/handout/learner-mark.ts';
 import { fileOf, type Lab } from '../../run/lab.ts';
 import { inKit } from '../places.ts';
 
-/** Returns no lines unless a lab is done. If several are, the lines are about the last. */
-export async function leftToLearn(round: LabRound): Promise<readonly string[]> {
+/**
+ * Returns no lines unless a lab is done. If several are, the lines are about the last.
+ *
+ * @param isLearners - True in a learner's own folder. In a course, the instructor decides when to release a solution.
+ */
+export async function leftToLearn(round: LabRound, isLearners = existsSync(inKit(LEARNER_MARK))): Promise<readonly string[]> {
   const lab = doneLabs(round.results).at(-1);
   if (lab === undefined) return [];
   const costs = costLines(lab, await compareCosts(lab, (job) => round.doJob(lab, job)));
-  const solution = existsSync(inKit(LEARNER_MARK)) ? solutionLines(lab, round.results.folder) : [];
+  const solution = isLearners ? solutionLines(lab, round.results.folder) : [];
   return [costs, solution].flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
 }
 

@@ -62,7 +62,10 @@ export function makesEffect(type: string): WorkTest {
 }
 
 /** The last evaluation of each test with each outcome, the latest first. */
-export function skippingTests({ tree, outline }: Pick<ObjectStep, 'tree' | 'outline'>): readonly SkippingTest[] {
+export function skippingTests({
+  tree,
+  outline,
+}: Pick<ObjectStep, 'tree' | 'outline'>): readonly SkippingTest[] {
   const [held, failed] = [new Map<ProbeSite, number>(), new Map<ProbeSite, number>()];
   for (const [at, { site, value }] of tree.readings.entries())
     if (site.use.kind === 'test') (value ? held : failed).set(site, at);

@@ -33,8 +33,10 @@ export class StepSlice {
   /**
    * The writes and the computed arguments whose values went into the line that has thrown, the nearest first. The last
    * reading is on that line.
+   *
+   * @param isRoutine - True for a site that is not worth naming.
    */
-  behindCrash(): readonly ProbeSite[] {
+  behindCrash(isRoutine: (site: ProbeSite) => boolean): readonly ProbeSite[] {
     const tree = this.#tree;
     const last = tree.readings.length - 1;
     if (last < 0) return [];
@@ -45,7 +47,8 @@ export class StepSlice {
     };
     return this.#follow(this.#lastPassOf(tree.siteAt(last).place), { conditions: false })
       .filter((at) => isSource(at) && tree.callAt(at) !== tree.callAt(last))
-      .map((at) => tree.siteAt(at));
+      .map((at) => tree.siteAt(at))
+      .filter((site) => !isRoutine(site));
   }
 
   /** The sites on whose values a line depends, or by which it was reached; `null` if the step has no reading there. */

@@ -59,7 +59,11 @@ export function ReportDetails({
  * steps before it are folded, so that a laptop shows it without scrolling. Without such a step, the cluster of a stall
  * comes first, and gets that room.
  */
-function KeySteps({ bench, blocks, cluster }: BlocksProps & { readonly cluster: readonly ReportBlock[] }) {
+function KeySteps({
+  bench,
+  blocks,
+  cluster,
+}: BlocksProps & { readonly cluster: readonly ReportBlock[] }) {
   const essential = useRef<HTMLDivElement>(null);
   // `blocks` is a new array each time, so the effect depends on its text.
   useLayoutEffect(() => makeRoomFor(essential.current), [JSON.stringify(blocks)]);

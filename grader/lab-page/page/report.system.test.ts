@@ -52,6 +52,22 @@ withBrowser('a report on the lab page', () => {
     expect(hidden).toBe(0);
   });
 
+  it('shows the cluster of a stall, and fits a phone', async () => {
+    const files = Object.entries(await filesIn(writeRaft(mutantWith('needs-a-strictly-better-log'))))
+      .filter(([path]) => path.endsWith('.ts'))
+      .map(([path, text]) => [path, text.replaceAll('../skeleton/contract', './contract')]);
+    const { page } = await visit();
+    await withoutTypes(page);
+    await loadRaft(page, Object.fromEntries(files));
+    await page.getByText(/^The cluster at its last event/).waitFor();
+    expect(await page.locator('.details').innerText()).toMatch(/server +role +term.*Messages /s);
+    await page.screenshot({ path: '/tmp/r174/lp.png' });
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.getByRole('button', { name: 'Result', exact: true }).click();
+    await page.screenshot({ path: '/tmp/r174/lp2.png' });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  });
+
   it('shows an unsafe scenario also on a step that passes', async () => {
     const files = Object.entries(await filesIn(writeRaft(mutantWith('three-of-six-elect'))))
       .filter(([path]) => path.endsWith('.ts'))

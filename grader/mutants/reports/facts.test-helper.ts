@@ -42,8 +42,12 @@ const RAFT_FACTS: readonly Fact<StepEvent>[] = [
     ({ server }, [names = '', term], all) =>
       all
         .filter((step) => step.server === server)
-        .flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? one.message : [])))
-        .filter((sent) => sent.term === Number(term) && /^(Append|Install).*Request/.test(sent.type))
+        .flatMap(({ effects }) =>
+          effects.flatMap((one) => (one.type === 'send' ? one.message : [])),
+        )
+        .filter(
+          (sent) => sent.term === Number(term) && /^(Append|Install).*Request/.test(sent.type),
+        )
         .every(({ to }) => !names.split(/, | and /).includes(nameOf(to))),
   ],
   [
@@ -165,7 +169,13 @@ export function falseRowsIn(
     const state = steps.findLast(({ server }) => nameOf(server) === name)?.state;
     if (role === 'crashed') return [];
     const shown = [role.split(',')[0], term, end.split(' ')[0], commit, applied].join();
-    const due = state && [state.role, state.currentTerm, lastIndex(state), state.commitIndex, state.lastApplied];
+    const due = state && [
+      state.role,
+      state.currentTerm,
+      lastIndex(state),
+      state.commitIndex,
+      state.lastApplied,
+    ];
     return shown === due?.join() ? [] : row.join(' ');
   });
 }

@@ -14,9 +14,9 @@ import { PRIVATE_SCRIPT_NAME, thrownIn } from '../../grade/private/places.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { KitFault } from '../../run/installation-error.ts';
 import { play } from '../../run/play.ts';
+import { finalServers } from '../../run/report/final-servers.ts';
 import { describeLastSteps } from '../../run/report/last-steps.ts';
 import { plainText } from '../../run/report/plain-text.ts';
-import { finalServers } from '../../run/report/final-servers.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { Guarded } from '../../sandbox/compile/instrument.ts';
@@ -92,7 +92,10 @@ class StudentsFilePlayer {
       const steps =
         recording === null
           ? []
-          : plainText([...describeLastSteps(verdict, recording), ...finalServers(verdict, recording)]);
+          : plainText([
+              ...describeLastSteps(verdict, recording),
+              ...finalServers(verdict, recording),
+            ]);
       const ruleId = rule ? String(rule.id) : null;
       return { kind: 'rejects', seed, verdict, rule: ruleId, text: String(text), steps };
     }

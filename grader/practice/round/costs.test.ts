@@ -30,7 +30,9 @@ it('leaves out the writes in a lab without crashes', () => {
 it('names a saving only if there is no excess, and no scenario if there is neither', () => {
   const lastLine = (own: typeof reference) =>
     costLines(lab2C, [{ scenario: '2C.1', own, reference }]).at(-1);
-  expect(lastLine({ ...reference, bytes: 5_000 })).toMatch(/^Your largest saving is in 2C.1: 5,000 b/);
+  expect(lastLine({ ...reference, bytes: 5_000 })).toMatch(
+    /^Your largest saving is in 2C.1: 5,000 b/,
+  );
   expect(lastLine(reference)).toBe('Your Raft is close to the reference in each of them.');
 });
 

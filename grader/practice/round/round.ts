@@ -101,7 +101,10 @@ export class LabRound {
       this.#update({ problem: error.message });
     }
     signal.throwIfAborted();
-    this.#update({ isPlaying: false, slowCode: slowCodeLines(this.#spent, this.#runner?.size ?? 1) });
+    this.#update({
+      isPlaying: false,
+      slowCode: slowCodeLines(this.#spent, this.#runner?.size ?? 1),
+    });
   }
 
   /**

@@ -137,3 +137,31 @@ it('a report tells the cause of nondeterminism once', () => {
   const told = { ...failure, run: differs, code: [`#2 differs. ${why}`], focus: undefined };
   expect(plainText(reportParts(told).lead)).toEqual([differs.text, '#2 differs.']);
 });
+
+const cluster: readonly RunBlock[] = [
+  sentence('The cluster:'),
+  { kind: 'table', rows: [['server'], ['s1'], ['s2']] },
+];
+const events = [sentence('The events that matter:'), ...[1, 2, 3].map((n) => step(n, 'waits'))];
+const stall = {
+  scenario: failure.scenario,
+  run: resultWithoutRun({ scenario: '2A.1', seed: 1 }, 'no progress', 'nobody leads'),
+  keySteps: [...events, ...cluster],
+  replay: null,
+};
+
+it('the cluster of a stall comes before its events, unless one of them is faulty', () => {
+  expect(reportParts(stall).steps.slice(0, 2)).toEqual(cluster);
+  const withFaulty = { ...stall, keySteps: [...failure.keySteps, ...cluster] };
+  expect(reportParts(withFaulty).steps.slice(-2)).toEqual(cluster);
+});
+
+it('a low terminal drops the events of a stall before its cluster', () => {
+  expect(fittedReport(stall, { columns: 80, rows: 6 }, unpainted).slice(1)).toEqual([
+    'Nobody leads.',
+    'The cluster:',
+    '  server',
+    '  s1',
+    '  s2',
+  ]);
+});

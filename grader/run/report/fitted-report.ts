@@ -171,7 +171,11 @@ function foldLead(lead: readonly ReportBlock[], columns: number): readonly Repor
 }
 
 /** A step is one passage. A table or a list has one for each line, so that it can lose single lines. */
-function foldStep(block: ReportBlock, columns: number, isCluster: boolean): readonly ReportPassage[] {
+function foldStep(
+  block: ReportBlock,
+  columns: number,
+  isCluster: boolean,
+): readonly ReportPassage[] {
   const lines = foldBlock(block, columns);
   if (block.kind === 'step') return [{ part: block.isFaulty ? 'faulty step' : 'step', lines }];
   const part = isCluster ? 'cluster' : 'step';

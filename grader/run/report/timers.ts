@@ -50,7 +50,11 @@ export function timersAfter(
     const armed = timers.of(event.server);
     const isAsleep = !willAct(event.state, armed) && needsTimer(event);
     const asleepSince = isAsleep ? (before?.asleepSince ?? event) : null;
-    servers.set(event.server, { armed: Object.keys(armed) as TimerName[], last: event, asleepSince });
+    servers.set(event.server, {
+      armed: Object.keys(armed) as TimerName[],
+      last: event,
+      asleepSince,
+    });
   }
   return servers;
 }

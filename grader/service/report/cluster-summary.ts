@@ -10,9 +10,9 @@ import {
 import { byName, type Transmission, trafficBlocks } from '../../run/report/stall/traffic.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServiceEvent } from '../event.ts';
+import { armedTimers } from './armed-timers.ts';
 import { operationText } from './call-words.ts';
 import { isOpen, type RecordedCall } from './calls.ts';
-import { armedTimers } from './armed-timers.ts';
 import { isElection, lastIndexOf, type ServiceMoment } from './moments.ts';
 import { serversAt } from './servers.ts';
 
@@ -28,7 +28,9 @@ export function serviceSummary(
   calls: readonly RecordedCall[],
 ): RunBlock[] {
   const events = moments.map(({ event }) => event);
-  const servers = serversAt(moments, moments.length).toSorted((one, other) => byName(one.id, other.id));
+  const servers = serversAt(moments, moments.length).toSorted((one, other) =>
+    byName(one.id, other.id),
+  );
   if (servers.length === 0) return [];
   const end = events.at(-1)?.at ?? 0;
   const timers = armedTimers(events);
@@ -66,14 +68,27 @@ export function serviceSummary(
     sentence(clusterHeading(end, elections === 0 ? 'no election' : counted(elections, 'election'))),
     {
       kind: 'table',
-      rows: [['server', 'role', 'term', 'log ends at', 'commit', 'applied', 'timer'], ...serverRows],
+      rows: [
+        ['server', 'role', 'term', 'log ends at', 'commit', 'applied', 'timer'],
+        ...serverRows,
+      ],
     },
     ...(shown.length === 0
       ? []
-      : [{ kind: 'table', rows: [['client', 'last call', 'state', 'timer'], ...clientRows] } as const]),
+      : [
+          {
+            kind: 'table',
+            rows: [['client', 'last call', 'state', 'timer'], ...clientRows],
+          } as const,
+        ]),
     ...(hidden === 0
       ? []
-      : [{ kind: 'facts', text: `… and ${counted(hidden, 'more client')}, left out below` } as const]),
+      : [
+          {
+            kind: 'facts',
+            text: `… and ${counted(hidden, 'more client')}, left out below`,
+          } as const,
+        ]),
     ...trafficBlocks({
       end,
       nodes,
@@ -85,7 +100,11 @@ export function serviceSummary(
 }
 
 /** `open for 9.8 s`, `returned` or `abandoned`. */
-function describeProgress(call: RecordedCall, events: readonly ServiceEvent[], end: number): string {
+function describeProgress(
+  call: RecordedCall,
+  events: readonly ServiceEvent[],
+  end: number,
+): string {
   if (!isOpen(call)) return call.answer ? 'returned' : 'abandoned';
   const began = events.find(({ n }) => n === call.calledAt)?.at ?? end;
   return `open for ${((end - began) / 1000).toFixed(1)} s`;

@@ -86,6 +86,16 @@ withBrowser('the code in a picture', () => {
     expect(await isInView(named, page.getByRole('button', { name: 'Next event' }))).toBe(true);
   });
 
+  it('shows the cluster of a stall as a table, also on a phone', async () => {
+    const page = await onLaptop(await picture(GRANTS_NONE));
+    const cluster = page.locator('.stalled-cluster');
+    await cluster.getByRole('columnheader', { name: 'timers' }).waitFor();
+    expect(await cluster.innerText()).toMatch(/^The cluster .*election \d+ ms.*Messages .* sent /s);
+    expect(await brokenRulesInLightAndDark(page)).toEqual([]);
+    await page.setViewportSize({ width: 360, height: 640 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  });
+
   it('begins with the handler in each event that the report does not blame', async () => {
     const page = await onLaptop(await picture(GRANTS_NONE));
     const first = page.locator('.event-code summary b').first();

@@ -24,6 +24,8 @@ export function FlightFrame({ ended, controls, children, ...shown }: FlightFrame
   // The report's first sentences fit only the run that the report is about. The other run shows its own verdict.
   const lead = isOfShortest ? undefined : about.lead;
   const [heading, ...facts] = lead || [ended?.text];
+  // As in the report, the cluster of a stall comes first, unless a faulty step is known.
+  const cluster = <StalledCluster blocks={isOfShortest ? [] : (about.cluster ?? [])} />;
   // Waits for the next frame, because the lanes draw their cursor after this component.
   useLayoutEffect(() => void requestAnimationFrame(showCurrentLane));
   return (
@@ -54,8 +56,9 @@ export function FlightFrame({ ended, controls, children, ...shown }: FlightFrame
       </header>
       <main>
         <div class="run-pane">
-          {!isOfShortest && <StalledCluster blocks={about.cluster ?? []} />}
+          {about.faulty === undefined && cluster}
           {children}
+          {about.faulty !== undefined && cluster}
           <About {...shown} />
         </div>
         <EventCode {...shown} />

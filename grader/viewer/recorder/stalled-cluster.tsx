@@ -1,6 +1,7 @@
 /** The cluster at the end of a run without progress, with the words of the report. */
-import { plainText } from '../../run/report/plain-text.ts';
+
 import type { RunBlock } from '../../run/report/blocks.ts';
+import { plainText } from '../../run/report/plain-text.ts';
 
 export function StalledCluster({ blocks }: { readonly blocks: readonly RunBlock[] }) {
   const [heading, ...rest] = blocks;

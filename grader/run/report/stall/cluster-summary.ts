@@ -96,7 +96,10 @@ function serverRows(
     ];
   });
   const fourth = hasSnapshots ? 'snapshot' : 'vote';
-  return [['server', 'role', 'term', fourth, 'log ends at', 'commit', 'applied', 'timers'], ...rows];
+  return [
+    ['server', 'role', 'term', fourth, 'log ends at', 'commit', 'applied', 'timers'],
+    ...rows,
+  ];
 }
 
 /** `3 (term 1)`. A snapshot hides the term of its last entry from a service. */
@@ -139,7 +142,12 @@ function transmissionsIn(event: TraceEvent): readonly Transmission[] {
       : ofStep.flatMap((effect) => (effect.type === 'send' ? effect.message : []));
   return messages
     .filter((message) => writeIn(message) === null)
-    .map((message) => ({ at: event.at, from: message.from, to: message.to, kind: kindOf(message) }));
+    .map((message) => ({
+      at: event.at,
+      from: message.from,
+      to: message.to,
+      kind: kindOf(message),
+    }));
 }
 
 function kindOf(message: Message): Transmission['kind'] {

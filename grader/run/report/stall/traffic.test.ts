@@ -12,7 +12,9 @@ function sent(count: number, from: string, to: string, kind: Transmission['kind'
 function linesOf(traffic: Partial<RunTraffic>): readonly string[] {
   const nodes = ['s1', 's2', 's3', 's4'];
   const isExpected = (from: string): boolean => from === 's2';
-  return plainText(trafficBlocks({ end: 10_000, nodes, sent: [], cut: [], isExpected, ...traffic }));
+  return plainText(
+    trafficBlocks({ end: 10_000, nodes, sent: [], cut: [], isExpected, ...traffic }),
+  );
 }
 
 it('begins with the leader, joins equal rows, and names the peer that got nothing', () => {
