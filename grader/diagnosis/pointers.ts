@@ -242,7 +242,11 @@ function omissionPointers(step: StepToExplain, code: StepCode): readonly LinePoi
   const returns = missing ? [...handlerEnd, ...fallback] : [...ends, ...handlerEnd];
   const end = pointer(onePerFunction(returns), RETURNED);
   // A missing effect belongs in the result, so the `return` then comes before the assignment, which may be correct.
-  const isReturnFirst = step.skipped !== undefined && !code.pushesEffects;
+  // But a function that pushes its effects as it goes has to add the missing one beside its own assignment.
+  const ending = end.flatMap(({ lines }) => lines);
+  const isPushedNearby =
+    code.pushesEffects && near.some(({ lines }) => lines.some((one) => sharesFunction(one, ending)));
+  const isReturnFirst = step.skipped !== undefined && !isPushedNearby;
   return inNewFunctions([
     ...pointer(skipped, 'decided not to persist'),
     ...(isReturnFirst ? [...end, ...near] : [...near, ...end]),

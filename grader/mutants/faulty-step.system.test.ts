@@ -124,7 +124,7 @@ it.each([
     change.election('state: finished.state', "state: { ...finished.state, role: 'candidate' }"),
   ],
   [
-    'did not load its log',
+    'restarted with another log than its disk has',
     '2C.1',
     change.restart('disk ?? firstBoot', '{ ...(disk ?? firstBoot), log: [] }'),
   ],

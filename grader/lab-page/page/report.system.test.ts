@@ -61,10 +61,8 @@ withBrowser('a report on the lab page', () => {
     await loadRaft(page, Object.fromEntries(files));
     await page.getByText(/^The cluster at its last event/).waitFor();
     expect(await page.locator('.details').innerText()).toMatch(/server +role +term.*Messages /s);
-    await page.screenshot({ path: '/tmp/r174/lp.png' });
     await page.setViewportSize({ width: 360, height: 740 });
     await page.getByRole('button', { name: 'Result', exact: true }).click();
-    await page.screenshot({ path: '/tmp/r174/lp2.png' });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   });
 
