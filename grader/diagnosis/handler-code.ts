@@ -36,7 +36,9 @@ export function handlerCodeOf(
     if (name === undefined) return undefined;
     const uses = ran.filter(
       ({ node, use }) =>
-        use.kind !== 'statement' && mentions(node, [name]) && parsed.declaredNameAround(node) !== name,
+        use.kind !== 'statement' &&
+        mentions(node, [name]) &&
+        parsed.declaredNameAround(node) !== name,
     );
     // The innermost expression of the last use has the most exact line.
     const outer = uses.at(-1);

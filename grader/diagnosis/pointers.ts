@@ -13,7 +13,7 @@
  * go on.
  */
 
-import { ownFieldLines } from './own-field-lines.ts';
+import { ownFieldLines } from './own-fields/own-field-lines.ts';
 import {
   CALLED,
   describeRole,
@@ -38,8 +38,8 @@ const LINES_MAX = 4;
 const USED = 'used that code';
 
 /**
- * Returns the pointers for a step, the best one first. If the step has read a field that the student added to the
- * state, a further sentence says where that field was last written.
+ * Returns the pointers for a step, the best one first. If a field that the student added to the state can explain the
+ * mistake, a further sentence says where that field was written.
  *
  * @param ofObjects - For a Raft with objects, the pointers that `objects/object-pointers.ts` has chosen.
  */
@@ -222,8 +222,8 @@ function omissionPointers(step: StepToExplain, code: StepCode): readonly LinePoi
   if (step.hasNoDecision && (near.length > 0 || path?.[0] !== 'state')) return near;
   // The verdict already names the line of a crash.
   if (step.hasFailed) {
-    const sources = path === null ? onePerFunction(code.sourcesOfCrash?.() ?? []) : [];
-    return pointer(sources.slice(0, 2), 'computed a value for the line that failed');
+    const sources = path === null ? (code.sourcesOfCrash?.() ?? []) : [];
+    return pointer(sources.slice(0, 1), 'computed a value for the line that failed');
   }
   const jump = step.skipped === 'send' ? (code.jumpOver?.('send') ?? []) : [];
   if (jump.length > 0) return pointer(jump, 'decided to skip the code that sends');
@@ -245,7 +245,8 @@ function omissionPointers(step: StepToExplain, code: StepCode): readonly LinePoi
   // But a function that pushes its effects as it goes has to add the missing one beside its own assignment.
   const ending = end.flatMap(({ lines }) => lines);
   const isPushedNearby =
-    code.pushesEffects && near.some(({ lines }) => lines.some((one) => sharesFunction(one, ending)));
+    code.pushesEffects &&
+    near.some(({ lines }) => lines.some((one) => sharesFunction(one, ending)));
   const isReturnFirst = step.skipped !== undefined && !isPushedNearby;
   return inNewFunctions([
     ...pointer(skipped, 'decided not to persist'),

@@ -89,7 +89,7 @@ export interface StepCode {
   ownFieldRead(end?: SourceLine): { readonly field: string; readonly read: SourceLine } | null;
   /** The last write of such a field, in this step or an earlier one. */
   lastWriteOf(field: string): { readonly n: number; readonly write: SourceLine } | null;
-  /** If such a field was a copy of the snapshot's index, the step since which it is not. See `own-fields.ts`. */
+  /** If such a field was a copy of the snapshot's index, the step since which it is not. See `own-fields/`. */
   driftOf?(field: string): FieldDrift | null;
   /** The lines of other functions whose values went into the line that has thrown, the nearest first. */
   sourcesOfCrash?(): SourceLines;

@@ -1,7 +1,7 @@
 /**
  * Chooses the faulty step of a failed run, for its report, its picture and `debug`. The first of these counts:
  *
- * 1. The step that made a dummy entry, see `dummy-entry.ts`.
+ * 1. The step that made a dummy entry, see `finders/dummy-entry.ts`.
  * 2. The step that the specification blames, see `formal/conformance/blame.ts`.
  * 3. The step in which the failure shows, see `symptom.ts`.
  * 4. The last step of the accused server, if the run ends with a broken rule or a crash.
@@ -18,7 +18,7 @@ import { sameJson } from '../trace/json.ts';
 import type { Recorded } from '../trace/lines.ts';
 import { lastIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
-import { dummyEntryIn } from './dummy-entry.ts';
+import { dummyEntryIn } from './finders/dummy-entry.ts';
 import { appendedConfig, CLUSTER_RULES, mayBeAccused } from './judged-step.ts';
 import { isHandlerEvent } from './repeat-step.ts';
 import { besideOf, pathOf } from './rule-parts.ts';

@@ -22,12 +22,13 @@ import { changesInPlace, fieldsReadBy } from './field-uses.ts';
 import { guardsOf } from './guards.ts';
 import { handlerCodeOf } from './handler-code.ts';
 import { ProgramOutline } from './objects/outline.ts';
+import { passesOn } from './objects/shapes.ts';
 import { StepSlice } from './objects/step-slice.ts';
 import { assigns, fieldOf, isOwn, originOf, roleOf, roleOfCaller, sets } from './origin.ts';
-import { doubtfulFields, snapshotDriftOf } from './own-fields.ts';
+import { doubtfulFields, snapshotDriftOf } from './own-fields/doubtful-fields.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
-import { contains } from './program.ts';
+import { contains, lastNameIn } from './program.ts';
 import type { ProbedStep, RepeatedStep } from './repeat-step.ts';
 import type {
   EffectRole,
@@ -107,7 +108,8 @@ export function typeScriptStepCode(
       decisionLines(
         conditionThatKept(hits, code.sites, field) ?? guardOfChange(hits, code.sites, field),
       ),
-    conditionAgainstPersist: (field) => linesOf([guardOfPersist(ran.slice(assignmentIndex(field)))]),
+    conditionAgainstPersist: (field) =>
+      linesOf([guardOfPersist(ran.slice(assignmentIndex(field)))]),
     guardsOf: (path) => linesOf(guardsOf(hits, (path && originOf(repeated, path))?.made)),
     serversOtherThan: (servers) => linesOf(listsOtherThan(servers, hits)),
     returnOf: (isEarly) => decisionLines(returnOf(repeated, isEarly)),
@@ -248,8 +250,9 @@ function sitesBehind(
   const { made, written, caller } = origin;
   const sources = [origin.sources[0], origin.sources.at(-1)];
   if (path[0] === 'state') return [[{ site: made }], sources];
-  // A helper of one line only passes its arguments on, unless it chooses the time of a timer.
-  const isPassedOn = caller && isOneLiner(made) && !isInLongCallback(made) && path[2] !== 'ms';
+  // A helper of one line only passes its arguments on, unless it chooses the time of a timer, or the entries to persist.
+  const chooses = path[2] === 'ms' || cutsLog(made);
+  const isPassedOn = caller && isOneLiner(made) && !isInLongCallback(made) && !chooses;
   const withRole = (site: ProbeSite | undefined): MakerSite[] =>
     site ? [{ site, role: roleOf(probed.hits, path, site) }] : [];
   const [writer, maker] = [withRole(written), withRole(isPassedOn ? undefined : made)];
@@ -258,6 +261,13 @@ function sitesBehind(
   return leadsToField
     ? [[...writer, ...maker, ...call], sources]
     : [[...call, ...maker, ...writer], []];
+}
+
+/** True for a `persist` effect with a field such as `log: s.log.slice(1)`. */
+function cutsLog({ node }: ProbeSite): boolean {
+  const isCut = (one: AnyNode): boolean =>
+    one.type === 'Property' && lastNameIn(one.key) === 'log' && !passesOn({ node: one.value });
+  return contains(node, isCut);
 }
 
 /** True inside a callback of several statements, such as the one in `return andThen(step, (s) => { … })`. */

@@ -4,8 +4,8 @@ import { labs } from '../../labs/index.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
 import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
 import { load } from '../sandbox/load/load.ts';
-import { DUMMY_IN_STATE, inFunction, MIT_MISTAKES, mitRaft } from './mit.test-helper.ts';
 import { firstReportIn } from './reports/census.test-helper.ts';
+import { DUMMY_IN_STATE, inFunction, MIT_MISTAKES, mitRaft } from './reports/mit.test-helper.ts';
 
 const folder = await mitRaft();
 

@@ -1,6 +1,6 @@
 /** Where the reports of all mutants point. `go/reports.exam.test.ts` has their twins in Go. */
 import { expect, it } from 'vitest';
-import { earlyElectionIn } from '../diagnosis/early-election.ts';
+import { earlyElectionIn } from '../diagnosis/finders/early-election.ts';
 import { play } from '../run/play.ts';
 import { firstNeglectedDuty } from '../run/report/stall/neglected-duties.ts';
 import { load } from '../sandbox/load/load.ts';

@@ -5,7 +5,6 @@ import { load } from '../sandbox/load/load.ts';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
 import { CLASSES_MISTAKES, classesRaft } from './classes.test-helper.ts';
 import { FUNCTIONAL_MISTAKES, functionalRaft } from './functional.test-helper.ts';
-import { MIT_MISTAKES, mitRaft } from './mit.test-helper.ts';
 import { scenariosUpTo } from './omissions.test-helper.ts';
 import {
   type CensusRow,
@@ -15,6 +14,7 @@ import {
   firstReportIn,
   listMisses,
 } from './reports/census.test-helper.ts';
+import { MIT_MISTAKES, mitRaft, UNSEEN_MIT_MISTAKES } from './reports/mit.test-helper.ts';
 import { ROLES_MISTAKES, rolesRaft, UNSEEN_MISTAKES } from './roles.test-helper.ts';
 import { UNDERGRADUATE_MISTAKES, undergraduateRaft } from './undergraduate.test-helper.ts';
 
@@ -41,6 +41,7 @@ describeSlow("the census in students' styles", () => {
     ['roles-unseen', rolesRaft, UNSEEN_MISTAKES, [31, 35]],
     ['functional', functionalRaft, FUNCTIONAL_MISTAKES, [24, 28]],
     ['mit', mitRaft, MIT_MISTAKES, [0, 0]],
+    ['mit-unseen', mitRaft, UNSEEN_MIT_MISTAKES, [0, 0]],
   ] as const)(
     'misses only the known cases: %s',
     { timeout: LONG_MS },

@@ -4,7 +4,7 @@ import { codeIn } from '../../grade/code.ts';
 import { compareCosts, costLines } from '../../practice/round/costs.ts';
 import { doneLabs } from '../../practice/round/results.ts';
 import type { LabRound } from '../../practice/round/round.ts';
-import { LEARNER_MARK } from '../../publish/handout/learner-mark.ts';
+import { LEARNER_MARK } from '../../publish/handout/prebuilt.ts';
 import { fileOf, type Lab } from '../../run/lab.ts';
 import { inKit } from '../places.ts';
 
@@ -13,7 +13,10 @@ import { inKit } from '../places.ts';
  *
  * @param isLearners - True in a learner's own folder. In a course, the instructor decides when to release a solution.
  */
-export async function leftToLearn(round: LabRound, isLearners = existsSync(inKit(LEARNER_MARK))): Promise<readonly string[]> {
+export async function leftToLearn(
+  round: LabRound,
+  isLearners = existsSync(inKit(LEARNER_MARK)),
+): Promise<readonly string[]> {
   const lab = doneLabs(round.results).at(-1);
   if (lab === undefined) return [];
   const costs = costLines(lab, await compareCosts(lab, (job) => round.doJob(lab, job)));

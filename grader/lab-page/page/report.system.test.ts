@@ -53,7 +53,9 @@ withBrowser('a report on the lab page', () => {
   });
 
   it('shows the cluster of a stall, and fits a phone', async () => {
-    const files = Object.entries(await filesIn(writeRaft(mutantWith('needs-a-strictly-better-log'))))
+    const files = Object.entries(
+      await filesIn(writeRaft(mutantWith('needs-a-strictly-better-log'))),
+    )
       .filter(([path]) => path.endsWith('.ts'))
       .map(([path, text]) => [path, text.replaceAll('../skeleton/contract', './contract')]);
     const { page } = await visit();

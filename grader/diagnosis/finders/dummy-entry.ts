@@ -7,13 +7,18 @@ import {
   DUMMY_ON_DISK,
   hasDummyEntry,
   startsWithDummy,
-} from '../checkers/properties/disk-comparison.ts';
-import { type FaultEvent, INVALID_PATH, type RunEnding, type StepEvent } from '../trace/event.ts';
-import { sameJson } from '../trace/json.ts';
-import type { Recorded } from '../trace/lines.ts';
-import { nameOf } from '../trace/server-name.ts';
-import type { HandlerEvent } from './repeat-step.ts';
-import type { SuspectStep } from './suspect-step.ts';
+} from '../../checkers/properties/disk-comparison.ts';
+import {
+  type FaultEvent,
+  INVALID_PATH,
+  type RunEnding,
+  type StepEvent,
+} from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { HandlerEvent } from '../repeat-step.ts';
+import type { SuspectStep } from '../suspect-step.ts';
 
 /** Returns the step that made a dummy entry, if that entry can explain the failure. */
 export function dummyEntryIn({ events }: Recorded, ended: RunEnding): SuspectStep | null {

@@ -2,9 +2,9 @@
  * Writes the sentence about a field that the student has added to the state, in every language. No rule checks such a
  * field, so an earlier step may have left a wrong value there.
  */
-import { lineText } from './sentences.ts';
-import type { SourceLine, StepCode } from './step-code.ts';
-import type { StepToExplain } from './suspect-step.ts';
+import { lineText } from '../sentences.ts';
+import type { SourceLine, StepCode } from '../step-code.ts';
+import type { StepToExplain } from '../suspect-step.ts';
 
 /**
  * Returns no sentence unless the step has read such a field, and that field can explain its mistake.

@@ -5,9 +5,9 @@
  * The commonest one is a copy of the snapshot's index, such as `base` in `log[index - base]`. Nearly every step reads
  * it. As long as it equals that index, it explains nothing. If it stops to follow the snapshot, that step is the clue.
  */
-import { STATE_FIELDS } from '../sim/shape.ts';
-import { fieldOf } from './origin.ts';
-import type { PastStep } from './repeat-step.ts';
+import { STATE_FIELDS } from '../../sim/shape.ts';
+import { fieldOf } from '../origin.ts';
+import type { PastStep } from '../repeat-step.ts';
 
 /** A copy holds the snapshot's last index, or the first index after it. */
 const OFFSETS = [0, 1];

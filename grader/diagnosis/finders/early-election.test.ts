@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { StepEvent } from '../trace/event.ts';
+import type { StepEvent } from '../../trace/event.ts';
 import { earlyElectionIn } from './early-election.ts';
 
 const follower = { role: 'follower', currentTerm: 1 };

@@ -2,13 +2,13 @@
  * Finds a leader that has sent a peer nothing in its whole term. That peer soon starts an election, so the leader never
  * neglects its duty for long, but no leader lasts.
  */
-import { configurationAt } from '../checkers/servers.ts';
-import { sentIn } from '../run/report/stall/duty.ts';
-import { byName } from '../run/report/stall/traffic.ts';
-import type { RunInfo, StepEvent } from '../trace/event.ts';
-import { lastIndex } from '../trace/log.ts';
-import { nameOf, namesOf } from '../trace/server-name.ts';
-import type { SuspectStep } from './suspect-step.ts';
+import { configurationAt } from '../../checkers/servers.ts';
+import { sentIn } from '../../run/report/stall/duty.ts';
+import { byName } from '../../run/report/stall/traffic.ts';
+import type { RunInfo, StepEvent } from '../../trace/event.ts';
+import { lastIndex } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import type { SuspectStep } from '../suspect-step.ts';
 
 /** The handouts demand a heartbeat to each peer within this time. */
 const HEARTBEAT_MAX_MS = 100;

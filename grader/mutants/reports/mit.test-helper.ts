@@ -1,12 +1,12 @@
 /**
  * A Raft for labs 2A to 2D in the style of MIT's lab: one mutable object, long handlers, and a dummy entry that each
- * handler adds and removes. Its file is in `mit/`. A model wrote the Raft and its mistakes.
+ * handler adds and removes. Its file is in `mutants/mit/`. A model wrote the Raft and its mistakes.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Edit } from '../sandbox/compile/bundle.ts';
-import { ROOT } from '../sandbox/root.ts';
-import { type MistakesByLab, raftInStyle } from './undergraduate.test-helper.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
+import { ROOT } from '../../sandbox/root.ts';
+import { type MistakesByLab, raftInStyle } from '../undergraduate.test-helper.ts';
 
 export function mitRaft(): Promise<string> {
   return raftInStyle('mit');
@@ -172,6 +172,138 @@ export const MIT_MISTAKES: MistakesByLab = {
       'Make',
       "      out.push({ type: 'restore', snapshot: disk.snapshot });\n",
       '',
+    ),
+  },
+};
+
+/** Another model wrote these after the reports were developed, and without seeing any. */
+export const UNSEEN_MIT_MISTAKES: MistakesByLab = {
+  '2A': {
+    'floor-around-random-only': inFunction(
+      'resetElectionTimer',
+      'Math.floor(env.random() * 300)',
+      'Math.floor(env.random()) * 300',
+    ),
+    'votes-carry-over-to-next-election': inFunction(
+      'startElection',
+      'rf.votesGranted = [env.id];',
+      'if (!rf.votesGranted.includes(env.id)) rf.votesGranted.push(env.id);',
+    ),
+    'deposed-leader-gets-no-election-timer': inFunction(
+      'becomeFollower',
+      '    resetElectionTimer(out, env);\n',
+      '',
+    ),
+    'vote-reply-guard-uses-and': inFunction(
+      'onVoteReply',
+      "rf.role !== 'candidate' || reply.term !== rf.currentTerm",
+      "rf.role !== 'candidate' && reply.term !== rf.currentTerm",
+    ),
+    'ticker-arms-election-timer': inFunction(
+      'ticker',
+      "out.push({ type: 'setTimer', timer: 'heartbeat', ms: 100 });",
+      'resetElectionTimer(out, env);',
+    ),
+    'equal-term-vote-request-steps-down': inFunction(
+      'RequestVote',
+      'if (args.term > rf.currentTerm) becomeFollower',
+      'if (args.term >= rf.currentTerm) becomeFollower',
+    ),
+  },
+  '2B': {
+    'heartbeat-skips-term-comparison': inFunction(
+      'AppendEntries',
+      'if (args.prevLogIndex > rf.base && rf.log[',
+      'if (args.entries.length > 0 && args.prevLogIndex > rf.base && rf.log[',
+    ),
+    'applies-one-entry-per-commit': inFunction(
+      'applier',
+      'while (rf.lastApplied < rf.commitIndex)',
+      'if (rf.lastApplied < rf.commitIndex)',
+    ),
+    'match-index-kept-from-earlier-leadership': inFunction(
+      'becomeLeader',
+      'rf.matchIndex[peer] = 0;',
+      'rf.matchIndex[peer] ??= 0;',
+    ),
+    'acknowledgement-credits-whole-log': inFunction(
+      'onAppendReply',
+      'if (reply.matchIndex > rf.matchIndex[peer]) rf.matchIndex[peer] = reply.matchIndex;',
+      'rf.matchIndex[peer] = rf.base + rf.log.length - 1;',
+    ),
+    'vote-needs-longer-log-despite-newer-term': inFunction(
+      'RequestVote',
+      '(args.lastLogTerm === myLastTerm && args.lastLogIndex < myLastIndex)',
+      'args.lastLogIndex < myLastIndex',
+    ),
+    'commit-counts-next-index': inFunction(
+      'updateCommitIndex',
+      'rf.matchIndex[peer] >= n',
+      'rf.nextIndex[peer] >= n',
+    ),
+  },
+  '2C': {
+    'persists-only-committed-entries': inFunction(
+      'persist',
+      'log: rf.log.slice(1)',
+      'log: rf.log.slice(1, rf.commitIndex - rf.base + 1)',
+    ),
+    'candidate-persists-before-own-vote': inFunction(
+      'startElection',
+      '  rf.votedFor = env.id;\n  rf.leaderId = null;\n  rf.votesGranted = [env.id];\n  persist(rf, out);\n',
+      '  persist(rf, out);\n  rf.votedFor = env.id;\n  rf.leaderId = null;\n  rf.votesGranted = [env.id];\n',
+    ),
+    'follower-persists-only-when-log-grows': inFunction(
+      'AppendEntries',
+      '    persist(rf, out);\n',
+      '    if (rf.log.length - 1 > state.log.length) persist(rf, out);\n',
+    ),
+    'restart-ignores-disk-with-empty-log': inFunction(
+      'Make',
+      'if (disk !== null) {',
+      'if (disk !== null && (disk.log.length > 0 || disk.snapshot !== null)) {',
+    ),
+    'leader-persists-before-append': inFunction(
+      'Start',
+      "  rf.log.push({ term: rf.currentTerm, payload: { kind: 'command', command } });\n  persist(rf, out);\n",
+      "  persist(rf, out);\n  rf.log.push({ term: rf.currentTerm, payload: { kind: 'command', command } });\n",
+    ),
+    'vote-persisted-only-with-new-term': inFunction(
+      'RequestVote',
+      '    persist(rf, out);\n',
+      '    if (args.term > state.currentTerm) persist(rf, out);\n',
+    ),
+  },
+  '2D': {
+    'voter-last-index-ignores-snapshot': inFunction(
+      'RequestVote',
+      'const myLastIndex = rf.base + rf.log.length - 1;',
+      'const myLastIndex = rf.log.length - 1;',
+    ),
+    'snapshot-reply-credits-current-snapshot': inFunction(
+      'onSnapshotReply',
+      '    rf.matchIndex[reply.from] = reply.matchIndex;\n    rf.nextIndex[reply.from] = reply.matchIndex + 1;\n',
+      '    rf.matchIndex[reply.from] = rf.base;\n    rf.nextIndex[reply.from] = rf.base + 1;\n',
+    ),
+    'snapshot-takes-term-of-last-entry': inFunction(
+      'TakeSnapshot',
+      'lastIncludedTerm: rf.log[index - rf.base].term',
+      'lastIncludedTerm: rf.log[rf.log.length - 1].term',
+    ),
+    'install-keeps-suffix-without-term-check': inFunction(
+      'InstallSnapshot',
+      'if (last - rf.base < rf.log.length && rf.log[last - rf.base].term === args.snapshot.lastIncludedTerm) {',
+      'if (last - rf.base < rf.log.length) {',
+    ),
+    'covered-entry-ends-append-loop': inFunction(
+      'AppendEntries',
+      'if (index <= rf.base) continue;',
+      'if (index <= rf.base) break;',
+    ),
+    'dummy-entry-takes-current-term': inFunction(
+      'load',
+      'rf.snapshot ? rf.snapshot.lastIncludedTerm : 0',
+      'rf.snapshot ? rf.currentTerm : 0',
     ),
   },
 };

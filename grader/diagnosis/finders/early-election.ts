@@ -2,12 +2,12 @@
  * Finds the step behind an election that began too early. That step failed to restart or cancel the election timer, or
  * set it too short, or a leader set its heartbeat timer too long.
  */
-import type { Effect, SetTimer } from '../../skeleton/contract/index.ts';
-import { sentIn } from '../run/report/stall/duty.ts';
-import { writeAfter } from '../run/report/writes.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { nameOf } from '../trace/server-name.ts';
-import type { SuspectStep } from './suspect-step.ts';
+import type { Effect, SetTimer } from '../../../skeleton/contract/index.ts';
+import { sentIn } from '../../run/report/stall/duty.ts';
+import { writeAfter } from '../../run/report/writes.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { SuspectStep } from '../suspect-step.ts';
 
 /** The shortest election timeout that the handouts allow, less a rounding error. */
 const TIMEOUT_MIN_MS = 149;
