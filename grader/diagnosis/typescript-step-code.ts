@@ -50,7 +50,7 @@ interface MakerSite {
 export function typeScriptStepCode(
   code: ProbedCode,
   probed: RepeatedStep,
-  { n, handler, path: wrong, other }: StepToExplain,
+  { n, handler, path: wrong, other, hasLayers }: StepToExplain,
 ): StepCode {
   const { hits, covered } = probed;
   const ran = hits.map(({ site }) => site);
@@ -118,7 +118,8 @@ export function typeScriptStepCode(
     sourcesOfCrash: () => linesOf(slice().behindCrash(isRoutine)),
     jumpOver: (type) => linesOf([slice().jumpOver(type)]),
     usersOf: (line) => linesOf(usersOf(line)),
-    ...ownFieldCode(code, { ...repeated, n }, slice),
+    // The slice cannot follow a step through the layers of labs 2F to 2H.
+    ...ownFieldCode(code, { ...repeated, n }, hasLayers ? null : slice),
   };
 }
 
@@ -126,7 +127,7 @@ export function typeScriptStepCode(
 function ownFieldCode(
   code: ProbedCode,
   repeated: RepeatedStep & { readonly n: number },
-  slice: () => StepSlice,
+  slice: (() => StepSlice) | null,
 ): Pick<StepCode, 'ownFieldRead' | 'lastWriteOf' | 'driftOf'> {
   const { hits, past } = repeated;
   const ran = hits.map(({ site }) => site);
@@ -134,13 +135,15 @@ function ownFieldCode(
     ownFieldRead(end) {
       const fields = doubtfulFields(past);
       if (fields.length === 0) return null;
-      const behind = end && slice().behindLine(end);
+      const behind = end && slice?.().behindLine(end);
       const last = ran.findLastIndex(
         ({ place }) => !end || (place.file === end.file && place.line === end.line),
       );
       for (const site of ran.slice(0, last + 1).reverse()) {
         const field = fieldsReadBy(site).find((name) => fields.includes(name));
-        const matters = isOwn(site) && (behind?.has(site) ?? true);
+        // The slice does not know where the result of a callback goes.
+        const isInCallback = site.scope?.type === 'ArrowFunctionExpression';
+        const matters = isOwn(site) && (isInCallback || (behind?.has(site) ?? true));
         if (field !== undefined && matters) return { field, read: lineOf(code, site) };
       }
       return null;

@@ -40,13 +40,15 @@ it.each(Object.entries(UNAPPLIED))(
     expect(unchanged).toMatch(/but did not become leader\.$/);
     // The role changes in this event, but by another line.
     const changed = await reportIn('2A.18', [style, ...mistake('stale-vote-counts')]);
-    expect(changed).toMatch(/Look at election.ts:39 \(becomeLeader\), where #\d+ set role\.$/);
+    expect(changed).toMatch(
+      /Look at election.ts:39 \(becomeLeader\), where #\d+ set role, and at election.ts:\d+ \(tally\) and election.ts:\d+ \(onVoteResponse\), where it used that code\.$/,
+    );
   },
 );
 
 it('names the same line if the change is applied', async () => {
   expect(await reportIn('2C.24', mistake('term-not-saved'))).toMatch(
-    /Look at term.ts:25 \(updateTerm\), where #\d+ set currentTerm\.$/,
+    /Look at term.ts:25 \(updateTerm\), where #\d+ set currentTerm, and at (?!.*update\.ts).* used that code\.$/,
   );
 });
 
@@ -64,7 +66,9 @@ it('follows a value into a curried function', async () => {
 
 it('does not name a function that only chooses between its arguments', async () => {
   const report = await reportIn('2C.1', [change.replication('(s) })), save)', '(s) })))')]);
-  expect(report).toMatch(/Look at replication.ts:143 \(store\), where #\d+ set log\.$/);
+  expect(report).toMatch(
+    /Look at replication.ts:143 \(store\), where #\d+ set log, and at (?!.*update\.ts).* used that code\.$/,
+  );
 });
 
 it('does not say that a function which only joins effects has decided on one', async () => {

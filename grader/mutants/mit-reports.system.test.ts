@@ -45,7 +45,7 @@ it('begins with the dummy entry in a later scenario too, and blames no other cod
 it('begins with an earlier step whose wrong log a later step relies on', async () => {
   const withEntry = [...DUMMY_IN_STATE, ...inFunction('Make', '[{ term: 0,', '[{ term: 1,')];
   expect(await reportIn('2B.56', withEntry)).toMatch(
-    /In #1, s\d left .* at index 1 of its log.* Look at raft.ts:\d+ \(Make\).*Event #\d+ computed/,
+    /In #1, s\d left .* at index 1 of its log.* Look at raft.ts:\d+ \(Make\).*Event #\d+ set log/,
   );
 });
 
