@@ -21,7 +21,7 @@ const subject = load(await bundle('reference'));
 function* comparedIn({ scenarios }: Lab): Generator<string> {
   for (const { id, search, isSpecified } of scenarios) {
     if (search !== undefined || isSpecified) continue;
-    const judged = judgedIn({ ...setting, subject }, { scenario: id, seed: 1 });
+    const judged = judgedIn({ ...setting, subject }, { scenario: id });
     const { recording, events, messages } = play({ ...judged, subject, seed: 1, record: true });
     const isOfCluster = recording?.run.puppets.every((name) => name === ADMINISTRATOR);
     if (isOfCluster && messages > 0 && events <= EVENTS_MAX) yield id;
