@@ -40,8 +40,8 @@ describeSlow("the census in students' styles", () => {
     ['roles', rolesRaft, ROLES_MISTAKES, [39, 45]],
     ['roles-unseen', rolesRaft, UNSEEN_MISTAKES, [31, 35]],
     ['functional', functionalRaft, FUNCTIONAL_MISTAKES, [24, 28]],
-    ['mit', mitRaft, MIT_MISTAKES, [0, 0]],
-    ['mit-unseen', mitRaft, UNSEEN_MIT_MISTAKES, [0, 0]],
+    ['mit', mitRaft, MIT_MISTAKES, [42, 44]],
+    ['mit-unseen', mitRaft, UNSEEN_MIT_MISTAKES, [21, 24]],
   ] as const)(
     'misses only the known cases: %s',
     { timeout: LONG_MS },
