@@ -36,7 +36,7 @@ async function firstReportOf(
 describeSlow("the census in students' styles", () => {
   it.each([
     ['undergraduate', undergraduateRaft, UNDERGRADUATE_MISTAKES, [23, 29]],
-    ['classes', classesRaft, CLASSES_MISTAKES, [22, 28]],
+    ['classes', classesRaft, CLASSES_MISTAKES, [24, 28]],
     ['roles', rolesRaft, ROLES_MISTAKES, [39, 45]],
     ['roles-unseen', rolesRaft, UNSEEN_MISTAKES, [31, 35]],
     ['functional', functionalRaft, FUNCTIONAL_MISTAKES, [24, 28]],
