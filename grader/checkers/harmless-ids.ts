@@ -9,7 +9,7 @@ const HARMLESS_IDS: readonly string[] = `allowed-steps answers-every-proposal bo
   free-vote-is-granted free-vote-is-granted-after-restart gives-up-only-if-evicted handles-whole-request
   hears-newer-terms heartbeats-are-regular hint-is-behind-the-snapshot idle-cluster-rests keeps-a-timer
   leader-hint leader-ignores-the-past leader-stays load-deposes-nobody log-is-short match-index-as-shown
-  message-budget new-servers-wait no-unasked-response old-leader-installs-nothing reads-skip-the-log
+  message-budget new-servers-wait no-dummy-entry no-unasked-response old-leader-installs-nothing reads-skip-the-log
   refusal-has-current-term refusal-has-stored-term refused-leader-is-heard removed-leader-steps-down
   removed-servers-disrupt-nothing request-names-last-entry snapshot-is-a-message-of-the-leader
   snapshot-only-when-gone split-votes-are-rare stale-messages stale-request-is-rejected starts-as-follower

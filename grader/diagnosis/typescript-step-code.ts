@@ -25,7 +25,11 @@ import { ProgramOutline } from './objects/outline.ts';
 import { passesOn } from './objects/shapes.ts';
 import { StepSlice } from './objects/step-slice.ts';
 import { assigns, fieldOf, isOwn, originOf, roleOf, roleOfCaller, sets } from './origin.ts';
-import { doubtfulFields, snapshotDriftOf } from './own-fields/doubtful-fields.ts';
+import {
+  doubtfulFields,
+  isSetWithSnapshot,
+  snapshotDriftOf,
+} from './own-fields/doubtful-fields.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains, lastNameIn } from './program.ts';
@@ -133,7 +137,7 @@ function ownFieldCode(
   const ran = hits.map(({ site }) => site);
   return {
     ownFieldRead(end) {
-      const fields = doubtfulFields(past);
+      const fields = doubtfulFields(past, code.sites);
       if (fields.length === 0) return null;
       const behind = end && slice?.().behindLine(end);
       const last = ran.findLastIndex(
@@ -156,7 +160,7 @@ function ownFieldCode(
       return null;
     },
     driftOf(field) {
-      const drift = snapshotDriftOf(field, past);
+      const drift = isSetWithSnapshot(field, code.sites) ? snapshotDriftOf(field, past) : null;
       if (drift === null) return null;
       const { step, ...numbers } = drift;
       const lastWrite = (name: string): ProbeSite | undefined =>

@@ -74,6 +74,13 @@ it.each([
   expect(await reportOn(name, id)).toMatch(expected);
 });
 
+it('does not blame the line with which a loop leaves out the leader itself', async () => {
+  const edits = inFunction('broadcast', 'of env.servers)', 'of [env.id])');
+  const report = await reportIn('2B.1', edits);
+  expect(report).toContain('no request at all');
+  expect(report).not.toContain('decided to skip');
+});
+
 it('mentions a copy of the snapshot’s index only if it has stopped to follow the snapshot', async () => {
   expect(await reportOn('commits-an-older-term', '2B.37')).not.toContain('`base`');
   expect(await reportOn('base-not-installed', '2D.9')).toMatch(

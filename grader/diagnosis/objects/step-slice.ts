@@ -4,6 +4,7 @@
  * the code that a condition has skipped.
  */
 import type { AnyNode } from 'acorn';
+import { fieldsReadBy } from '../field-uses.ts';
 import { isOwn } from '../origin.ts';
 import type { ProbeHit } from '../probed-code.ts';
 import type { ProbeSite } from '../probes.ts';
@@ -66,6 +67,7 @@ export class StepSlice {
     const test = skippingTests({ tree, outline }).find(
       ({ at, skipped }) =>
         isOwn(tree.siteAt(at)) &&
+        !skipsItself(tree.siteAt(at)) &&
         skipped.some(
           (code: AnyNode) => isAfterChoice(code, tree.siteAt(at)) && contains(code, leadsToEffect),
         ),
@@ -94,6 +96,13 @@ export class StepSlice {
     }
     return [...found];
   }
+}
+
+/** True for `if (peer === env.id) continue`, with which a correct loop leaves out the server itself. */
+function skipsItself(site: ProbeSite): boolean {
+  const { use } = site;
+  if (use.kind !== 'test' || !fieldsReadBy(site).includes('id')) return false;
+  return contains(use.owner as AnyNode, ({ type }) => type === 'ContinueStatement');
 }
 
 /** True for code that follows the whole `if` of a test. Only a jump can have skipped it. */

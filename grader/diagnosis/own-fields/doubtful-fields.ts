@@ -7,6 +7,7 @@
  */
 import { STATE_FIELDS } from '../../sim/shape.ts';
 import { fieldOf } from '../origin.ts';
+import type { ProbeSite } from '../probes.ts';
 import type { PastStep } from '../repeat-step.ts';
 
 /** A copy holds the snapshot's last index, or the first index after it. */
@@ -20,12 +21,29 @@ export interface SnapshotDrift {
 }
 
 /** The added fields, without those that have always been a copy of the snapshot's index. */
-export function doubtfulFields(past: readonly PastStep[]): readonly string[] {
+export function doubtfulFields(
+  past: readonly PastStep[],
+  sites: readonly ProbeSite[],
+): readonly string[] {
+  const isCopy = (field: string): boolean =>
+    isSetWithSnapshot(field, sites) &&
+    OFFSETS.some((offset) => past.every((step) => followsSnapshot(step, field, offset)));
   return Object.keys(past.at(-1)?.state ?? {}).filter(
-    (field) =>
-      !STATE_FIELDS.includes(field) &&
-      !OFFSETS.some((offset) => past.every((step) => followsSnapshot(step, field, offset))),
+    (field) => !STATE_FIELDS.includes(field) && !isCopy(field),
   );
+}
+
+/**
+ * True if a function that sets the snapshot also computes a value for the field. Without that, a counter that stays 0
+ * would look like a copy.
+ */
+export function isSetWithSnapshot(field: string, sites: readonly ProbeSite[]): boolean {
+  const settersOf = (name: string): readonly ProbeSite[] =>
+    sites.filter(
+      ({ use, node }) => use.kind === 'field' && use.name === name && node.type !== 'Literal',
+    );
+  const functions = settersOf('snapshot').map(({ within }) => within?.node);
+  return settersOf(field).some(({ within }) => functions.includes(within?.node));
 }
 
 /** Returns `null` unless the field was such a copy, until a step changed the snapshot or restarted with one. */

@@ -66,7 +66,12 @@ export function stallIn(
 
   const traffic = trafficText(duringCall, call);
   const sleeps = clientSteps.find(({ event }) => event === timer.event);
-  if (sleeps !== undefined && timer.ms > LONG_PAUSE_MS) {
+  // If a leader has got the request and a retry, a shorter pause would not have helped.
+  const { length: chances } = afterFaults.filter(
+    ({ event, log }) =>
+      event.kind === 'service' && log.role === 'leader' && packetOf(event)?.from === call.client,
+  );
+  if (sleeps !== undefined && timer.ms > LONG_PAUSE_MS && chances < 2) {
     repetitions.delete(sleeps);
     const remark = `${name} set its timer to ${millisecondsText(timer.ms)}, and the time for its call ran out before that timer fired`;
     const sentences = [traffic, `In #${sleeps.event.n}, ${remark}.`];
