@@ -11,7 +11,8 @@ import type { Recording } from '../run/verdict.ts';
 import { endsInEchoes, endsInFlood } from '../sim/storms.ts';
 import type { RunEnding, TraceEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
-import { earlyElectionIn, lateHeartbeatIn } from './early-election.ts';
+import { earlyElectionIn, lateHeartbeatIn } from './finders/early-election.ts';
+import { silentLeaderIn } from './finders/silent-leader.ts';
 import { floodIn, heldRequestIn, judgedIn, mayBeAccused } from './judged-step.ts';
 import { BESIDE } from './rule-parts.ts';
 import type { StepPath } from './step-code.ts';
@@ -54,7 +55,8 @@ export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep |
   const heldRequest = stalls && recording.run.slowDisks ? heldRequestIn(recording.events) : null;
   if (heldRequest) return heldRequest;
 
-  return stalls || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null;
+  if (!stalls && ended.rule?.id !== 'leader-stays') return null;
+  return lateHeartbeatIn(steps) ?? silentLeaderIn(steps, recording.run);
 }
 
 /** Finds the first step that failed to do something that progress needs, and describes it as a suspect. */

@@ -9,6 +9,7 @@ import { capitalized } from '../../base/text/words.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { Cited } from '../paper.tsx';
 import { EventCode, type EventCodeProps } from './event-code.tsx';
+import { StalledCluster } from './stalled-cluster.tsx';
 
 interface FlightFrameProps extends EventCodeProps {
   readonly ended?: RunEnding | null;
@@ -23,6 +24,8 @@ export function FlightFrame({ ended, controls, children, ...shown }: FlightFrame
   // The report's first sentences fit only the run that the report is about. The other run shows its own verdict.
   const lead = isOfShortest ? undefined : about.lead;
   const [heading, ...facts] = lead || [ended?.text];
+  // As in the report, the cluster of a stall comes first, unless a faulty step is known.
+  const cluster = <StalledCluster blocks={isOfShortest ? [] : (about.cluster ?? [])} />;
   // Waits for the next frame, because the lanes draw their cursor after this component.
   useLayoutEffect(() => void requestAnimationFrame(showCurrentLane));
   return (
@@ -53,7 +56,9 @@ export function FlightFrame({ ended, controls, children, ...shown }: FlightFrame
       </header>
       <main>
         <div class="run-pane">
+          {about.faulty === undefined && cluster}
           {children}
+          {about.faulty !== undefined && cluster}
           <About {...shown} />
         </div>
         <EventCode {...shown} />
