@@ -314,7 +314,8 @@ function surroundings(node: Node, ancestors: AnyNode[]): Pick<ProbeSite, 'within
   return { within: namedFunctionIn(ancestors), scope: ancestors.findLast(isScope) };
 }
 
-function namedFunctionIn(ancestors: readonly AnyNode[]): NamedFunction | null {
+/** The innermost function with a name among the ancestors of a node. */
+export function namedFunctionIn(ancestors: readonly AnyNode[]): NamedFunction | null {
   for (let at = ancestors.length - 1; at >= 0; at--) {
     const [node, parent] = [ancestors[at], ancestors[at - 1]];
     if (node?.type === 'FunctionDeclaration' && node.id) return { id: node.id, node };
