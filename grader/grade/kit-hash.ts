@@ -57,6 +57,7 @@ export const UNHASHED = [
   'grader/run/search/state-space.ts',
   'grader/run/search/worlds.ts',
   'grader/worker/reproduce/',
+  'grader/grade/questions/',
   'grader/worker/reader/trace-files.ts',
   // They find similar code.
   'grader/class/similar/fingerprints.ts',

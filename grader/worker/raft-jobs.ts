@@ -13,6 +13,7 @@ import { resultWithoutRun } from '../run/verdict.ts';
 import { toLines } from '../trace/file.ts';
 import { readRecording } from '../trace/lines.ts';
 import { quietly } from './console.ts';
+import { answerQuestionsJob } from './describe/ask-questions.ts';
 import { explainRun } from './describe/explain-run.ts';
 import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobWatch } from './job-handler.ts';
@@ -39,6 +40,8 @@ export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHan
         const { id } = quietly(() => newestLab(setting.labs, { subject, calling: watch.calling }));
         return { kind: 'surveyed', result: resultWithoutRun(job, 'passed', ''), lab: id };
       }
+      case 'questions':
+        return answerQuestionsJob(context, job, watch);
       case 'schedule':
         return scheduleJob(context, job, watch);
       case 'replay': {
