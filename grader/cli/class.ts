@@ -2,6 +2,7 @@
 
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { addGradebook } from './class/gradebook.ts';
+import { addQuestions } from './class/questions.ts';
 import { addCompare, addMerge, addReport, addRescore, earlierOption } from './class/stored.ts';
 import { columnsOption, encodingOption, listOption } from './common/list-options.ts';
 import {
@@ -28,6 +29,7 @@ export function addClass(program: CommandUnknownOpts): void {
   addMerge(group);
   addCompare(group);
   addReport(group);
+  addQuestions(group);
   addGradebook(group);
 }
 

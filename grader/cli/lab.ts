@@ -10,11 +10,21 @@ import { inProject, usualRaft } from './places.ts';
 
 /** The options that only lab 2T has, and those that do not work with it. */
 const ONLY_2T = ['file', 'subjects'];
-const NOT_2T = ['folder', 'watch', 'past', 'open', 'coverage', 'ui', 'course'];
+const NOT_2T = ['folder', 'watch', 'past', 'open', 'coverage', 'ui', 'course', 'questions'];
 
 const RULES = {
   excludes: {
     '--coverage': ['--watch', '--open', '--ui', '--raft', '--jobs'],
+    '--questions': [
+      '--watch',
+      '--test',
+      '--past',
+      '--open',
+      '--coverage',
+      '--ui',
+      '--raft',
+      '--jobs',
+    ],
     '--ui': ['--watch', '--open', '--past', '--raft', '--jobs'],
   },
 };
@@ -38,6 +48,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     )
     .option('--open', 'open the picture of the failure in your browser')
     .option('--coverage', 'list the lines of your code that no scenario runs')
+    .option('--questions', 'answer questions on your own code, for no points (2A to 2D)')
     .addOption(
       new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
     )
@@ -61,6 +72,7 @@ Examples:
   npx raft-lab lab 2A --open
   npx raft-lab grade skeleton --scenario 2A.3 --seed 5 --seeds 1 --open
   npx raft-lab lab 2B --past up-to-date-votes
+  npx raft-lab lab 2B --questions
   npx raft-lab lab 2S --watch
   npx raft-lab lab 3A --watch
   npx raft-lab lab 3B --raft own
@@ -68,40 +80,48 @@ Examples:
   npx raft-lab lab 2T --test T.2 --raft any-log-wins`,
     )
     .hook('preAction', obeying(RULES))
-    .action(async (id, { file, subjects, raft, jobs, ui, coverage, ...options }, command) => {
-      const is2T = id?.toUpperCase() === TESTING_LAB;
-      const forbidden = is2T ? NOT_2T : ONLY_2T;
-      const misplaced = forbidden.find((name) => command.getOptionValueSource(name) === 'cli');
-      if (misplaced !== undefined) {
-        throw new UsageError(
-          `--${misplaced} ${is2T ? 'does not work with' : 'is only for'} lab 2T.`,
-        );
-      }
+    .action(
+      async (id, { file, subjects, raft, jobs, ui, coverage, questions, ...options }, command) => {
+        const is2T = id?.toUpperCase() === TESTING_LAB;
+        const forbidden = is2T ? NOT_2T : ONLY_2T;
+        const misplaced = forbidden.find((name) => command.getOptionValueSource(name) === 'cli');
+        if (misplaced !== undefined) {
+          throw new UsageError(
+            `--${misplaced} ${is2T ? 'does not work with' : 'is only for'} lab 2T.`,
+          );
+        }
 
-      if (is2T) {
-        const { runOwnScenarios } = await import('./lab/own-scenarios.ts');
-        const { test } = options;
-        process.exitCode = await runOwnScenarios(file, {
-          ...(subjects === undefined ? {} : { subjects }),
-          ...(test === undefined ? {} : { test }),
-          ...(raft === undefined ? {} : { raft }),
-          ...(jobs === undefined ? {} : { jobs }),
-        });
-        return;
-      }
+        if (is2T) {
+          const { runOwnScenarios } = await import('./lab/own-scenarios.ts');
+          const { test } = options;
+          process.exitCode = await runOwnScenarios(file, {
+            ...(subjects === undefined ? {} : { subjects }),
+            ...(test === undefined ? {} : { test }),
+            ...(raft === undefined ? {} : { raft }),
+            ...(jobs === undefined ? {} : { jobs }),
+          });
+          return;
+        }
 
-      if (ui && openLabs === undefined) throw needsClone('--ui');
-      const { labsToPlay } = await import('./lab/lab-choice.ts');
-      const { labs, course } = await labsToPlay(id, { ...options, raft, coverage });
-      if (coverage) {
-        const { printCoverage } = await import('./debug/coverage.ts');
-        process.exitCode = (await printCoverage(labs, options)) ? 0 : 1;
-        return;
-      }
-      const { runLabs } = await import('./lab/run-labs.ts');
-      const passed = ui
-        ? await openLabs?.(labs, options.folder)
-        : await runLabs(labs, { ...options, course, jobs, onOwnRaft: raft !== undefined });
-      process.exitCode = passed ? 0 : 1;
-    });
+        if (questions) {
+          const { practise } = await import('./questions/practise.ts');
+          process.exitCode = (await practise(id, options)) ? 0 : 1;
+          return;
+        }
+
+        if (ui && openLabs === undefined) throw needsClone('--ui');
+        const { labsToPlay } = await import('./lab/lab-choice.ts');
+        const { labs, course } = await labsToPlay(id, { ...options, raft, coverage });
+        if (coverage) {
+          const { printCoverage } = await import('./debug/coverage.ts');
+          process.exitCode = (await printCoverage(labs, options)) ? 0 : 1;
+          return;
+        }
+        const { runLabs } = await import('./lab/run-labs.ts');
+        const passed = ui
+          ? await openLabs?.(labs, options.folder)
+          : await runLabs(labs, { ...options, course, jobs, onOwnRaft: raft !== undefined });
+        process.exitCode = passed ? 0 : 1;
+      },
+    );
 }

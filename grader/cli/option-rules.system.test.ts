@@ -9,6 +9,7 @@ const JOBS: Record<string, string> = {
   'grade --to':
     '--lab --scenario --course --seed --seeds --salt --beside --jobs --sandbox --failures --trace --json --audience',
   'lab --coverage': '--test --past --folder --course --file --subjects',
+  'lab --questions': '--folder --course --file --subjects',
   'lab --ui': '--test --folder --course --file --subjects',
   'search --exhaustive': '--lab --seconds --harm --past --out',
   'play --stories': '--port --no-open',

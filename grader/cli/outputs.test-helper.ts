@@ -37,6 +37,10 @@ export const OUTPUTS: Readonly<Record<string, OutputCase>> = {
     line: 'class merge $part-1 $part-2 --out @',
     inputs: ['part-1', 'part-2/new'],
   },
+  'class questions --out': {
+    line: 'class questions $results --salt pepper --out @',
+    inputs: ['results', 'results/new'],
+  },
   'class gradebook --out': {
     line: 'class gradebook $results --late $policy.json --submitted $times.csv --student ada --out @',
     inputs: ['times.csv', 'results/manifest.json'],

@@ -32,17 +32,16 @@ Examples:
 }
 
 /** `--base` of `class grade`: the model solutions that students were given, and so may have in their code. */
-export const baseOption = () =>
-  new Option(
-    '--base <folder...>',
-    'released solutions, whose code is no sign of copying',
-  ).argParser((folder, before: readonly string[] = []): readonly string[] => {
-    if (['raft.ts', 'raft.go'].some((file) => existsSync(join(folder, file))))
-      return [...before, folder];
-    throw new InvalidArgumentError(
-      'It has no raft.ts or raft.go. Name a folder that `kit solution` wrote.',
-    );
-  });
+export const baseOption = (about = 'released solutions, whose code is no sign of copying') =>
+  new Option('--base <folder...>', about).argParser(
+    (folder, before: readonly string[] = []): readonly string[] => {
+      if (['raft.ts', 'raft.go'].some((file) => existsSync(join(folder, file))))
+        return [...before, folder];
+      throw new InvalidArgumentError(
+        'It has no raft.ts or raft.go. Name a folder that `kit solution` wrote.',
+      );
+    },
+  );
 
 interface SolutionOptions {
   readonly out?: string;
