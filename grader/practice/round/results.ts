@@ -6,6 +6,7 @@
 import { labs as allLabs } from '../../../labs/index.ts';
 import { plainly } from '../../base/text/visible.ts';
 import { counted } from '../../base/text/words.ts';
+import { hasQuestions } from '../../grade/questions/sheet.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import { applyBasis } from '../../run/basis.ts';
 import { hasFeature, kindOf, type Lab, supports } from '../../run/lab.ts';
@@ -333,6 +334,8 @@ function nextCommands(
   if (results.isWatched)
     lines.push(`Many more seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`);
   else lines.push(`${moreSeedsCommand(results)}${option}`);
+  if (hasQuestions(newest.id))
+    lines.push(`Questions on your code: npx raft-lab lab ${newest.id} --questions${option}`);
   if (supports(newest, 'search'))
     lines.push(`A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`);
   if (supports(newest, '--raft'))
