@@ -7,6 +7,7 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
+import { hasQuestions, type QuestionSheet } from '../../grade/questions/sheet.ts';
 import { type LabResults, labsBefore } from '../../practice/round/results.ts';
 import { LabRound } from '../../practice/round/round.ts';
 import type { FailureKeeper } from '../../practice/round/round-options.ts';
@@ -141,6 +142,15 @@ export class WebGrader {
       if (!dropped.aborted) this.#fail(error);
       return null;
     }
+  }
+
+  /** Makes a sheet of new questions on the Raft in these files. */
+  async questions(files: SourceFiles, lab: Lab, dropped: AbortSignal): Promise<QuestionSheet> {
+    const { id } = lab;
+    if (!hasQuestions(id)) throw new Error(`lab ${id} has no questions`);
+    const { askForSheet } = await import('../../practice/questions/ask-for-sheet.ts');
+    const [seed = 0] = crypto.getRandomValues(new Uint32Array(1));
+    return askForSheet(() => this.#open(lab, files, dropped), { lab: id, seed });
   }
 
   /** Drops the round. Its results so far stay. */

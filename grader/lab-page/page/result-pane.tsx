@@ -5,6 +5,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../base/text/words.ts';
+import { hasQuestions } from '../../grade/questions/sheet.ts';
 import { moreSeedsText } from '../../practice/round/more-seeds.ts';
 import {
   brokenLabLines,
@@ -29,11 +30,17 @@ export function ResultPane({ bench }: BenchProps) {
   const results = bench.results.value;
   const fault = bench.grader.fault.value;
   const isExample = bench.example.value !== null;
+  const questions = bench.quiz.view.value;
   return (
     <section class={isLarge.value ? 'result large' : 'result'} aria-label="Result">
       <div class="result-bar">
         <p role="status">{isExample ? exampleStatus(bench) : statusOf(bench)}</p>
-        {bench.picked.value !== null && !isExample && (
+        {questions !== null && (
+          <button type="button" onClick={() => bench.quiz.close()}>
+            Close the questions
+          </button>
+        )}
+        {bench.picked.value !== null && !isExample && questions === null && (
           <button
             type="button"
             onClick={() => {
@@ -63,7 +70,7 @@ export function ResultPane({ bench }: BenchProps) {
         {isExample ? (
           <ExampleResult bench={bench} />
         ) : (
-          results !== null && <NextToDo bench={bench} results={results} />
+          (questions ?? (results !== null && <NextToDo bench={bench} results={results} />))
         )}
       </div>
     </section>
@@ -242,6 +249,11 @@ function NoFailure({ bench, results }: ResultsProps) {
         <a class="primary" href={`#${nextLab.id}`}>
           Go on to lab {nextLab.id}: {nextLab.title}
         </a>
+      )}{' '}
+      {hasQuestions(lab.id) && (
+        <button type="button" onClick={() => void bench.quiz.open()}>
+          Answer questions on your code
+        </button>
       )}
     </GoodNews>
   );

@@ -22,6 +22,7 @@ import { changedPaths } from '../files/changes.ts';
 import { featureOfLayer, filesWhere, isOfService, isTla } from '../files/file-names.ts';
 import { type OpenLab, type PlayedWork, Work } from '../files/work.ts';
 import type { LabSiteData, OfferedLab, SourceFiles, WebLabData } from '../lab-site.ts';
+import { CodeQuiz } from '../questions/quiz.tsx';
 import type { ExampleReport } from '../tla/protocol.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
 import { findBadNews } from './bad-news.ts';
@@ -43,6 +44,10 @@ export class Workbench {
   readonly site: LabSiteData;
   readonly work: Work;
   readonly grader: WebGrader;
+  /** The questions on the student's own code. While they are open, they replace the result. */
+  readonly quiz = new CodeQuiz((closed) =>
+    this.grader.questions(this.#editable.value, this.lab.value, closed),
+  );
   /** The open lab. It is a placeholder until the first {@link begin} has ended. */
   readonly lab = signal(usualLabs[0] as Lab);
   /** The labs of the course that are loaded. They include all labs before the open one. */
@@ -209,6 +214,7 @@ export class Workbench {
     const place = definition === undefined ? null : placeOf(definition, this.#editable.value);
     batch(() => {
       if (place !== null) this.wanted.value = { ...place, takesFocus: false };
+      this.quiz.close();
       this.picked.value = id;
       this.pane.value = 'result';
     });
@@ -292,6 +298,7 @@ export class Workbench {
   #play(): void {
     const files = this.#editable.value;
     this.#checking.abort();
+    this.quiz.close();
     this.#playedFiles.value = files;
     this.#playedWork = this.work.snapshot();
     this.message.value = '';
