@@ -65,8 +65,8 @@ function formatStep(
 ): readonly string[] {
   const lines = formatSentences(text, columns, `${number}.`.padStart(INDENT.length - 1));
   if (contrast === undefined) return lines;
-  const changed = formatSentences(`With the change: ${contrast.changed}`, columns, INDENT);
-  const original = formatSentences(`Without it: ${contrast.original}`, columns, INDENT);
+  const changed = formatSentences(`Changed code: ${contrast.changed}`, columns, INDENT);
+  const original = formatSentences(`Unchanged code: ${contrast.original}`, columns, INDENT);
   return [...lines, ...changed.map((line) => paint('red', line)), ...original];
 }
 

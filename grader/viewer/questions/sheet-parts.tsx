@@ -134,10 +134,10 @@ function Story({ steps }: { readonly steps: readonly StoryStep[] }) {
           {contrast !== undefined && (
             <>
               <p>
-                <b>With the change:</b> <Sentences text={contrast.changed} />
+                <b>Changed code:</b> <Sentences text={contrast.changed} />
               </p>
               <p>
-                <b>Without it:</b> <Sentences text={contrast.original} />
+                <b>Unchanged code:</b> <Sentences text={contrast.original} />
               </p>
             </>
           )}

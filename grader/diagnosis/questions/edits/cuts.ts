@@ -25,7 +25,7 @@ export interface Cut {
 type CutSite = Pick<Cut, 'kind' | 'node'>;
 
 /** A longer branch does more than one thing. */
-const BRANCH_LINES_MAX = 6;
+const BRANCH_STATEMENTS_MAX = 2;
 
 /** True if the cut changes a decision. The others drop an action or some data. */
 export function changesCondition({ kind }: Cut): boolean {
@@ -41,7 +41,7 @@ export function isBlunt({ kind, parent }: Cut): boolean {
   // A guard that always leaves switches off all the code after it.
   if (endsWithJump(parent.consequent)) return kind === 'always';
   const skipped = kind === 'never' ? parent.consequent : parent.alternate;
-  return skipped?.loc ? skipped.loc.end.line - skipped.loc.start.line > BRANCH_LINES_MAX : false;
+  return skipped?.type === 'BlockStatement' && skipped.body.length > BRANCH_STATEMENTS_MAX;
 }
 
 function endsWithJump(statement: AnyNode | undefined): boolean {

@@ -15,13 +15,14 @@ export interface RanCondition extends SheetLine {
   readonly file: string;
 }
 
-const CONDITION = /^(\} else )?(if|case) /;
+/** A line that branches, compares, or takes a minimum or a maximum. */
+const CONDITION = /^(\} else )?(if|case) | ([<>=!]=|[<>]|&&|\|\|) |\b(min|max)\(/;
 
 export function isGo(subject: Subject): subject is GoSubject {
   return 'probed' in subject;
 }
 
-/** Returns the lines of the step that begin with `if` or `case`, function by function. */
+/** Returns the lines of the step that have a condition, function by function. */
 export function conditionsIn(
   step: StepEvent,
   recording: Recording,

@@ -43,7 +43,7 @@ export function showSituation(
     ...ownFieldsOf(before),
   ];
   const logs = [
-    ...(showsLog && !isEmpty ? [drawLog(server, before)] : []),
+    ...(showsLog && !isEmpty ? [drawLog(`log of ${server}`, before)] : []),
     ...(input.type === 'deliver' ? drawMessage(input.message) : []),
   ];
   const emptyLog = showsLog && isEmpty ? ' Its log is empty.' : '';

@@ -150,7 +150,7 @@ export function whyQuestion({ hazard, edit, story, harm, states }: HarmfulEdit):
       { kind: 'point', text: hazard.idea },
       {
         kind: 'text',
-        text: `One run with ${states.size} servers. Other stories can be right, too.`,
+        text: `One run with ${states.size} servers, in which all other messages are lost. Other stories can be right, too.`,
       },
       { kind: 'story', steps: story },
       ...drawing,
