@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { visible } from '../../base/text/visible.ts';
 import { capitalized } from '../../base/text/words.ts';
-import { QUESTION_TITLES } from '../../grade/questions/sheet.ts';
+import { MEANING_OF_HARM, QUESTION_TITLES } from '../../grade/questions/sheet.ts';
 import type { FileMap } from '../../output/folder.ts';
 import { Sentences, SheetParts } from '../../viewer/questions/sheet-parts.tsx';
 import { SHEET_STYLE } from '../../viewer/questions/sheet-style.ts';
@@ -25,15 +25,17 @@ header p { margin: .2em 0 0; color: var(--quiet); }
 section { padding: .8em 0; border-top: 1px solid var(--line); break-inside: avoid; }
 article { padding-bottom: 3rem; }
 .questions { min-height: 100vh; }
-@page { margin: 14mm; }
+@page { margin: 12mm; }
 @media print {
   :root { color-scheme: light; print-color-adjust: exact; }
-  body { max-width: none; padding: 0; font-size: 10pt; line-height: 1.35; }
+  body { max-width: none; padding: 0; font-size: 9pt; line-height: 1.3; }
   nav { display: none; }
   article { padding: 0; }
   article + article { break-before: page; }
   .questions { min-height: 0; }
-  .key { font-size: 8.5pt; }
+  .key { font-size: 8pt; }
+  .key section { break-inside: auto; }
+  h2 { break-after: avoid; }
   .key .columns { columns: 2; column-gap: 2em; }
 }
 `;
@@ -82,6 +84,7 @@ function AllSheets({
 
 function Sheets({ examinee: { name }, sheet, lab }: StudentSheet & { readonly lab: string }) {
   const { questions, shortfall } = sheet;
+  const hasWhy = questions.some(({ kind }) => kind === 'why');
   const key = (
     <article class="key">
       <header>
@@ -110,7 +113,10 @@ function Sheets({ examinee: { name }, sheet, lab }: StudentSheet & { readonly la
       <article class="questions">
         <header>
           <h1>Questions on your Raft: {name}</h1>
-          <p>Lab {lab}. Keep your code open, and answer without running it.</p>
+          <p>
+            Lab {lab}. Keep your code open, and answer without running it.{' '}
+            {hasWhy && MEANING_OF_HARM}
+          </p>
         </header>
         {questions.map(({ kind, ask }, at) => (
           <section key={at}>

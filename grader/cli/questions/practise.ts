@@ -2,6 +2,7 @@
 import { randomInt } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import {
+  askedAlone,
   type CodeQuestion,
   hasQuestions,
   QUESTION_TITLES,
@@ -76,10 +77,15 @@ async function askInTurn(questions: readonly CodeQuestion[], columns: number): P
     await lines.next();
   };
   const layout = { columns, paint };
-  for (const [at, { kind, topic, ask, key }] of questions.entries()) {
+  for (const [at, question] of questions.entries()) {
+    const { kind, topic, key } = question;
     if (at > 0) await waitFor('Press Enter for the next question, or Ctrl+C to stop.');
     const heading = `Question ${at + 1} of ${questions.length}: ${QUESTION_TITLES[kind]}`;
-    print(['', paint(['bold', 'underline'], heading), ...formatParts(ask, layout)]);
+    print([
+      '',
+      paint(['bold', 'underline'], heading),
+      ...formatParts(askedAlone(question), layout),
+    ]);
     await waitFor('Say or type your answer. Then press Enter to see the key.');
     print(['', paint(['bold', 'underline'], `Key: ${topic}`), ...formatParts(key, layout)]);
   }

@@ -14,6 +14,7 @@ import {
   type QuestionLab,
   type QuestionSheet,
   SHEET_MAX,
+  type SheetLine,
   type SheetOrder,
 } from '../../grade/questions/sheet.ts';
 import type { Judged } from '../../run/search/player.ts';
@@ -121,17 +122,18 @@ class SheetChoice {
     if (checked === null) return;
     this.questions.push(checked);
     this.#families[question.kind].add(family);
-    for (const line of linesChangedBy(edit)) this.#usedLines.add(line);
+    // A diff also shows the lines around its change.
+    const lines = question.kind === 'why' ? edit?.diff : removedBy(edit);
+    for (const { number } of lines ?? []) this.#usedLines.add(`${edit?.file}:${number}`);
   }
 
   #isUsed(edit: SourceEdit | undefined): boolean {
-    return linesChangedBy(edit).some((line) => this.#usedLines.has(line));
+    return removedBy(edit).some(({ number }) => this.#usedLines.has(`${edit?.file}:${number}`));
   }
 }
 
-function linesChangedBy(edit: SourceEdit | undefined): readonly string[] {
-  const removed = edit?.diff.filter(({ change }) => change === 'removed') ?? [];
-  return removed.map(({ number }) => `${edit?.file}:${number}`);
+function removedBy(edit: SourceEdit | undefined): readonly SheetLine[] {
+  return edit?.diff.filter(({ change }) => change === 'removed') ?? [];
 }
 
 /** @param failure - The first failure of the Raft in a script. */

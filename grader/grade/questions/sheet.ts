@@ -44,6 +44,15 @@ export const QUESTION_TITLES = {
   why: 'Why is this line here?',
 } as const;
 
+/** A student must read this before a question of the kind `why`. */
+export const MEANING_OF_HARM =
+  'Harm is one of these: two leaders in a term, a lost write, servers that apply different commands, or a connected majority that stays without a leader or a commit.';
+
+/** The parts of a question that is asked by itself, without a sheet around it. */
+export function askedAlone({ kind, ask }: CodeQuestion): readonly SheetPart[] {
+  return kind === 'why' ? [...ask, { kind: 'text', text: MEANING_OF_HARM }] : ask;
+}
+
 export interface CodeQuestion {
   readonly kind: keyof typeof QUESTION_TITLES;
   /** The lab that teaches the topic. */

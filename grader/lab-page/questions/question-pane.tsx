@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { capitalized } from '../../base/text/words.ts';
 import {
+  askedAlone,
   type CodeQuestion,
   QUESTION_TITLES,
   type QuestionSheet,
@@ -64,7 +65,8 @@ interface QuestionProps {
   onNext(): void;
 }
 
-function Question({ question: { kind, topic, ask, key }, count, next, onNext }: QuestionProps) {
+function Question({ question, count, next, onNext }: QuestionProps) {
+  const { kind, topic, key } = question;
   const showsKey = useSignal(false);
   const newest = useRef<HTMLHeadingElement>(null);
   // The button that was pressed is gone, so the focus moves to the heading of the new text.
@@ -80,7 +82,7 @@ function Question({ question: { kind, topic, ask, key }, count, next, onNext }: 
       <h2 tabIndex={-1} ref={showsKey.value ? null : newest}>
         Question {count}: {QUESTION_TITLES[kind]}
       </h2>
-      <SheetParts parts={ask} />
+      <SheetParts parts={askedAlone(question)} />
       {showsKey.value ? (
         <>
           <h3 tabIndex={-1} ref={newest}>

@@ -36,7 +36,10 @@ export function changesCondition({ kind }: Cut): boolean {
  * True if the cut switches off a whole feature, such as all that a restart does with the disk. Such a cut explains
  * little about any one line.
  */
-export function isBlunt({ kind, parent }: Cut): boolean {
+export function isBlunt({ kind, node, parent }: Cut): boolean {
+  // A case that only calls a function is the dispatch of a whole handler.
+  if (parent.type === 'SwitchCase')
+    return node.type === 'ExpressionStatement' && calleeOf(node.expression) !== null;
   if (parent.type !== 'IfStatement') return false;
   // A guard that always leaves switches off all the code after it.
   if (endsWithJump(parent.consequent)) return kind === 'always';

@@ -119,32 +119,27 @@ function contrastAt(
   return { changed: `${server} ${aspect(step)}.`, original: `${server} ${aspect(originalStep)}.` };
 }
 
-const HARMS =
-  'Harm is one of these: two leaders in a term, a lost write, servers that apply different commands, or a connected majority that stays without a leader or a commit.';
-
 export function whyQuestion({ hazard, edit, story, harm, states }: HarmfulEdit): CodeQuestion {
   const hasEntries = [...states.values()].some((state) => lastIndex(state) > 0);
   const logs = [...states].map(([server, state]) =>
     drawLog(`${server}, ${state.role} in term ${state.currentTerm}`, state, true),
   );
   const drawing: readonly SheetPart[] = hasEntries ? [{ kind: 'logs', logs }] : [];
-  const commits = hazard.lab === '2A' ? '' : ', and commits a few commands';
+  const commits = hazard.lab === '2A' ? '' : ', and commit its commands';
   return {
     kind: 'why',
     lab: hazard.lab,
     topic: hazard.topic,
     ask: [
-      { kind: 'text', text: 'Suppose that somebody makes this change to your code:' },
-      { kind: 'code', place: edit.place, lines: edit.diff },
       {
         kind: 'text',
-        text: `The simplest run still works: one server wins an election${commits}.`,
+        text: `After this change, your servers still elect a first leader${commits}:`,
       },
+      { kind: 'code', place: edit.place, lines: edit.diff },
       {
         kind: 'point',
-        text: 'What can go wrong now? Tell a sequence of events that ends in harm.',
+        text: 'What can go wrong? Tell a sequence of events that ends in harm.',
       },
-      { kind: 'text', text: HARMS },
     ],
     key: [
       { kind: 'point', text: hazard.idea },
