@@ -31,6 +31,9 @@ export function ResultPane({ bench }: BenchProps) {
   const fault = bench.grader.fault.value;
   const isExample = bench.example.value !== null;
   const questions = bench.quiz.view.value;
+  // Another key starts the text anew, at its top. A late failure must not do that to a question.
+  const shownKey =
+    questions === null ? (bench.picked.value ?? results?.next?.grade.id) : 'questions';
   return (
     <section class={isLarge.value ? 'result large' : 'result'} aria-label="Result">
       <div class="result-bar">
@@ -61,7 +64,7 @@ export function ResultPane({ bench }: BenchProps) {
         </button>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
-      <div class="result-text" tabIndex={0} key={bench.picked.value ?? results?.next?.grade.id}>
+      <div class="result-text" tabIndex={0} key={shownKey}>
         {fault !== null && (
           <p role="alert" class="failed">
             {fault}
