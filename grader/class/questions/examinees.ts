@@ -1,7 +1,6 @@
 /** The students of a results folder, each of whom gets a sheet of their own. */
 import { plainly } from '../../base/text/visible.ts';
 import { ClassError } from '../class-error.ts';
-import type { ResultsDirectory } from '../directory.ts';
 import { folderNameOf } from '../folder-names.ts';
 import type { Person } from '../formats/person.ts';
 
@@ -24,7 +23,13 @@ const FILE_NAME_MAX = 60;
 /** A message names at most this many students. */
 const NAMES_MAX = 8;
 
-export async function examineesOf(results: ResultsDirectory): Promise<readonly Examinee[]> {
+/** The part of a `ResultsDirectory` that names its students. */
+interface StoredPeople {
+  ids(): Promise<readonly string[]>;
+  readRecord(id: string): Promise<{ readonly people: readonly Person[] }>;
+}
+
+export async function examineesOf(results: StoredPeople): Promise<readonly Examinee[]> {
   const examinees: Examinee[] = [];
   const takenNames = new Set([ALL_SHEETS]);
   for (const submission of await results.ids()) {

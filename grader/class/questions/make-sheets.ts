@@ -76,10 +76,10 @@ async function sheetsOf(
   try {
     const sheets: QuestionSheet[] = [];
     for (let position = 0; position < count; position++) {
-      const askedTopics = sheets.flatMap(({ questions }) => questions.map(({ topic }) => topic));
+      const asked = sheets.flatMap(({ questions }) => questions);
       const seed = seedFor(salt, `${submission}/${position}`);
       sheets.push(
-        await session.questions({ lab: lab.id, reader: 'tutor', seed, askedTopics, givenLines }),
+        await session.questions({ lab: lab.id, reader: 'tutor', seed, asked, givenLines }),
       );
     }
     return sheets;

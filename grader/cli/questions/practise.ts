@@ -1,5 +1,4 @@
 /** `raft-lab lab 2B --questions`: asks a student one question at a time, and then shows its key. */
-import { randomInt } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import {
   askedAlone,
@@ -21,7 +20,6 @@ import { formatParts, formatSentences } from './sheet-text.ts';
 
 /** Longer lines are hard to read. */
 const COLUMNS_MAX = 100;
-const SEED_MAX = 2 ** 32;
 
 interface PracticeFlags {
   readonly folder: string;
@@ -60,7 +58,7 @@ async function makeSheet(folder: string, lab: QuestionLab): Promise<QuestionShee
     return runner;
   };
   try {
-    return await askForSheet(open, { lab, seed: randomInt(SEED_MAX) });
+    return await askForSheet(open, lab);
   } finally {
     progress.clear();
     running.abort();

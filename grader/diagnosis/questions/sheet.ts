@@ -20,6 +20,7 @@ import {
 import type { Judged } from '../../run/search/player.ts';
 import type { RunEnded } from '../../run/verdict.ts';
 import { Stream } from '../../sim/random.ts';
+import { canonical } from '../../trace/json.ts';
 import type { SourceEdit } from './edits/source-edit.ts';
 import { ELECTION_SPOTS } from './next/elections.ts';
 import { PERSISTENCE_SPOTS } from './next/persistence.ts';
@@ -56,26 +57,33 @@ const WHY_MAX = 2;
 export function makeSheet(judged: Judged, order: SheetOrder): QuestionSheet {
   const raft = new QuestionedRaft(judged, order.givenLines);
   const choice = new SheetChoice(raft, order);
-  const { lab, askedTopics = [] } = order;
+  const { lab } = order;
   const earlierLabs = QUESTION_LABS.slice(0, QUESTION_LABS.indexOf(lab)).reverse();
-  const isNew = (topic: string): boolean => !askedTopics.includes(topic);
-  choice.addFrom(lab, isNew);
+  choice.addFrom(lab, 'new families');
+  choice.addFrom(lab, 'new topics');
   // In a large group, the partners can use up the topics of the lab. Each of them still gets one.
-  if (choice.questions.length === 0) choice.addFrom(lab, (topic) => !isNew(topic), 1);
+  if (choice.questions.length === 0) choice.addFrom(lab, 'asked topics', 1);
   // A failure in the sheet's own lab explains a gap better than one in an earlier lab.
   const { failure } = raft;
-  for (const earlier of earlierLabs) choice.addFrom(earlier, isNew);
-  for (const one of [lab, ...earlierLabs]) choice.addFrom(one, (topic) => !isNew(topic));
+  for (const earlier of earlierLabs) choice.addFrom(earlier, 'new families');
+  for (const one of [lab, ...earlierLabs]) choice.addFrom(one, 'asked topics');
   const { next = [], why = [] } = Object.groupBy(choice.questions, ({ kind }) => kind);
   const questions = [...next, ...why];
   return { questions, shortfall: describeShortfall(questions, lab, failure ?? raft.failure) };
 }
+
+/**
+ * The topics from which a sheet takes questions, from the best to the worst: those of a family that it lacks, all that
+ * no partner was asked, and those that a partner was asked.
+ */
+type TopicPool = 'new families' | 'new topics' | 'asked topics';
 
 class SheetChoice {
   readonly questions: CodeQuestion[] = [];
   readonly #raft: QuestionedRaft;
   readonly #order: SheetOrder;
   readonly #random: Stream;
+  readonly #tried = new Set<Spot | Hazard>();
   /** The families on the sheet, for each kind of question. */
   readonly #families = { next: new Set<string>(), why: new Set<string>() };
   /** The lines that the questions are about, as `file:line`. One question must not point to the answer of another. */
@@ -87,30 +95,39 @@ class SheetChoice {
     this.#random = new Stream(`${order.seed}`, `questions on ${order.lab}`);
   }
 
-  /** Adds questions on the wanted topics of a lab, in random order, until the sheet has `most` questions. */
-  addFrom(
-    lab: QuestionLab,
-    isWanted: (topic: string) => boolean,
-    most: number = SHEET_MAX.questions,
-  ): void {
-    const fits = (kind: CodeQuestion['kind'], item: Spot | Hazard): boolean => {
-      const { topic, family = topic } = item;
-      const isOnSheet = this.questions.some((one) => one.topic === topic);
-      const isOpen = !isOnSheet && !this.#families[kind].has(family);
-      return this.questions.length < most && item.lab === lab && isWanted(topic) && isOpen;
-    };
-    for (const hazard of this.#random.shuffle(HAZARDS))
-      if (this.#families.why.size < WHY_MAX && fits('why', hazard)) this.#addWhy(hazard);
+  /** Adds questions on a lab, in random order, until the sheet has `most` questions. */
+  addFrom(lab: QuestionLab, pool: TopicPool, most: number = SHEET_MAX.questions): void {
+    const fits = (kind: CodeQuestion['kind'], item: Spot | Hazard): boolean =>
+      this.questions.length < most && item.lab === lab && this.#isIn(pool, kind, item);
+    for (const hazard of this.#random.shuffle(HAZARDS)) {
+      const whys = this.questions.filter(({ kind }) => kind === 'why');
+      if (whys.length < WHY_MAX && fits('why', hazard)) this.#addWhy(hazard);
+    }
     for (const spot of this.#random.shuffle(SPOTS)) if (fits('next', spot)) this.#addNext(spot);
   }
 
+  #isIn(pool: TopicPool, kind: CodeQuestion['kind'], item: Spot | Hazard): boolean {
+    const { topic, family = topic } = item;
+    if (this.#tried.has(item) || this.questions.some((one) => one.topic === topic)) return false;
+    const wasAsked = this.#order.asked?.some((one) => one.topic === topic) === true;
+    // A hazard has no numbers that change, so a partner could get the very same question.
+    if (pool === 'asked topics') return wasAsked && kind === 'next';
+    return !wasAsked && (pool === 'new topics' || !this.#families[kind].has(family));
+  }
+
   #addWhy(hazard: Hazard): void {
+    this.#tried.add(hazard);
     const all = harmfulEdits(this.#raft, hazard, this.#random);
-    const found = all.find(({ edit }) => !this.#isUsed(edit));
+    // One edit can bring about several hazards, so a new topic can have a partner's question.
+    const partners = new Set(this.#order.asked?.map(({ ask }) => canonical(ask)));
+    const found = all.find(
+      (one) => !this.#isUsed(one.edit) && !partners.has(canonical(whyQuestion(one).ask)),
+    );
     if (found !== undefined) this.#add(hazard, whyQuestion(found), found.edit);
   }
 
   #addNext(spot: Spot): void {
+    this.#tried.add(spot);
     const prediction = predict(this.#raft, spot, this.#order);
     const edit = prediction?.deciding[0]?.edit;
     if (prediction !== null && !this.#isUsed(edit)) this.#add(spot, nextQuestion(prediction), edit);

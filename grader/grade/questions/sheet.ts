@@ -22,8 +22,8 @@ export interface SheetOrder {
   readonly seed: number;
   /** The questions for a student's practice never have the numbers of those for a tutor. */
   readonly reader: 'tutor' | 'student';
-  /** The topics of the partners' sheets. They are asked again only if the lab has no others. */
-  readonly askedTopics?: readonly string[];
+  /** The questions of the student's partners. None is asked again, and their topics only if there are no others. */
+  readonly asked?: readonly CodeQuestion[];
   /** The lines that the student got from the course, by their files. See {@link bareLine}. */
   readonly givenLines?: Readonly<Record<string, readonly string[]>>;
 }

@@ -149,8 +149,7 @@ export class WebGrader {
     const { id } = lab;
     if (!hasQuestions(id)) throw new Error(`lab ${id} has no questions`);
     const { askForSheet } = await import('../../practice/questions/ask-for-sheet.ts');
-    const [seed = 0] = crypto.getRandomValues(new Uint32Array(1));
-    return askForSheet(() => this.#open(lab, files, dropped), { lab: id, seed });
+    return askForSheet(() => this.#open(lab, files, dropped), id);
   }
 
   /** Drops the round. Its results so far stay. */

@@ -14,7 +14,8 @@ import { SHEET_STYLE } from '../../viewer/questions/sheet-style.ts';
 const PANE_STYLE = `
 .question-pane { display: grid; grid-template-columns: minmax(0, 1fr); justify-items: start; gap: 12px; max-width: 50rem; }
 .question-pane > .sheet-parts { justify-self: stretch; }
-.question-pane :is(h2, h3) { outline: none; }
+.question-pane :is(h2, h3) { outline: none; scroll-margin-top: 12px; }
+main:has(.result:not(.large) .question-pane) { --result: 55%; }
 `;
 
 // The page forbids inline styles, but allows a constructed style sheet.

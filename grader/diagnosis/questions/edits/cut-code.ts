@@ -29,6 +29,15 @@ interface CutSwitch {
 
 const NO_CUT = -1;
 
+/**
+ * The work that one script may spend on trying cuts, in loop iterations and function calls. It ends the search in a huge
+ * or slow Raft, at the same cut on every machine. The kit's own Rafts need up to a third of it.
+ * The costs of a handler call and of a start are in the same unit.
+ */
+const WORK_MAX = 10_000_000;
+const CALL_COST = 300;
+const START_COST_PER_CHARACTER = 0.02;
+
 /** Two texts that go before and after a node. */
 interface Wrapping {
   readonly node: Node;
@@ -42,6 +51,8 @@ export class CutCode {
   readonly #cuts: readonly Cut[];
   readonly #switch: CutSwitch;
   readonly #finder: SourceFinder;
+  /** See {@link WORK_MAX}. */
+  #work = 0;
   readonly #edits = new Map<Cut, SourceEdit | null>();
 
   constructor({ bundle, confined, explain, handlersIn }: LoadedRaft) {
@@ -61,11 +72,16 @@ export class CutCode {
     this.#switch = (factory() as Guarded & { cutSwitch: CutSwitch }).cutSwitch;
     this.subject = {
       explain: (thrown) => ({ ...explain(thrown), where: null }),
-      boot(_, name) {
+      boot: (_, name) => {
+        this.#work += script.length * START_COST_PER_CHARACTER;
         const guarded = factory();
         // A cut can make a loop endless. The short limits end it a hundred times sooner.
         const beginCall = (): number => guarded.beginCall('short');
-        return { ...handlersIn(guarded, name), beginCall, endCall: guarded.endCall };
+        const endCall = (): void => {
+          this.#work += CALL_COST + guarded.ticks();
+          guarded.endCall();
+        };
+        return { ...handlersIn(guarded, name), beginCall, endCall };
       },
     };
   }
@@ -79,6 +95,18 @@ export class CutCode {
     } finally {
       this.#switch.chosen = chosen;
     }
+  }
+
+  /** Runs a trial with each cut in force, as long as {@link WORK_MAX} allows. Returns what the trials have found. */
+  tryEach<Found>(cuts: readonly Cut[], trial: (cut: Cut) => Found | null): readonly Found[] {
+    const limit = this.#work + WORK_MAX;
+    const found: Found[] = [];
+    for (const cut of cuts) {
+      if (this.#work > limit) break;
+      const result = this.without(cut, () => trial(cut));
+      if (result !== null) found.push(result);
+    }
+    return found;
   }
 
   /** The cuts whose code has run since the last call of this method. */

@@ -49,7 +49,7 @@ function replacementOf(cut: Cut, range: TokenRange, finder: SourceFinder): Repla
     case 'always': {
       const text = kind === 'never' ? 'false' : 'true';
       const words = `If ${quote(range, 'this condition')} were ${kind} true`;
-      return { ...stretchOf(range), text, words };
+      return { ...(remainingBranch(cut, finder) ?? { ...stretchOf(range), text }), words };
     }
     case 'statement': {
       const last = textAt(range, range.last + 1) === ';' ? range.last + 1 : range.last;
@@ -73,6 +73,22 @@ function replacementOf(cut: Cut, range: TokenRange, finder: SourceFinder): Repla
       return { ...stretchOf(call), text, words: `Without the bound ${quote(range, 'here')}` };
     }
   }
+}
+
+/** Replaces `a ? b : c` by the branch that is left; `null` for another condition, or if that would be a long edit. */
+function remainingBranch(
+  { kind, parent }: Cut,
+  finder: SourceFinder,
+): Omit<Replacement, 'words'> | null {
+  if (parent.type !== 'ConditionalExpression') return null;
+  const branch = kind === 'always' ? parent.consequent : parent.alternate;
+  const [whole, kept] = [finder.find(parent), finder.find(branch)];
+  if (whole === null || kept === null) return null;
+  const { file, start, end } = stretchOf(whole);
+  if (file.lineAt(start) !== file.lineAt(end)) return null;
+  // After `=>`, a brace would begin a block.
+  const needsBrackets = textAt(kept, kept.first) === '{' || branch.type === 'SequenceExpression';
+  return { file, start, end, text: needsBrackets ? `(${codeOf(kept)})` : codeOf(kept) };
 }
 
 /** Deletes a range with the separator on one side of it; `null` if there is no such separator. */

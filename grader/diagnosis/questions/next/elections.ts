@@ -101,7 +101,7 @@ export const ELECTION_SPOTS: readonly Spot[] = [
     topic: 'a request of an old leader',
     idea: 'Only the leader of the current term may put off an election. A deposed leader gets a rejection, from which it learns the newer term (§5.1, §5.2).',
     shows: ['log'],
-    ask: 'What does it reply, and does it set its election timer anew?',
+    ask: 'Does it accept the request, and does it set its election timer anew?',
     answer: [ANSWERS.acknowledgement, ANSWERS.electionTimer],
     isMistake: differsIn(ANSWERS.electionTimer),
     play(solo, { term }) {

@@ -33,7 +33,7 @@ const ON_THE_LOG = {
 export const PERSISTENCE_SPOTS: readonly Spot[] = [
   {
     ...ON_THE_VOTE,
-    topic: 'a vote must survive a crash',
+    topic: 'term and vote must survive a crash',
     idea: 'The vote must be on the disk before the reply leaves. Otherwise a crash between the two lets the server vote again in this term (Figure 2, "Persistent state").',
     play(solo, { term, random }) {
       const log = entriesOfTerm(term - 1, random.int(1, 3));
@@ -53,7 +53,7 @@ export const PERSISTENCE_SPOTS: readonly Spot[] = [
   },
   {
     ...ON_THE_VOTE,
-    topic: "a candidate's vote must survive a crash",
+    topic: "a candidate's term and vote must survive a crash",
     idea: 'The new term and the vote for itself must be on the disk before the requests leave. Otherwise the candidate could vote again in this term after a crash (Figure 2, "Persistent state").',
     play(solo, { term, random }) {
       const log = entriesOfTerm(term - 1, random.int(1, 3));

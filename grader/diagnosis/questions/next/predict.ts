@@ -3,7 +3,12 @@
  *
  * A line decides if, with its cut, the script reaches the same situation, and the answer is another one.
  */
-import type { CodeQuestion, SheetOrder, SheetPart } from '../../../grade/questions/sheet.ts';
+import {
+  type CodeQuestion,
+  SHEET_MAX,
+  type SheetOrder,
+  type SheetPart,
+} from '../../../grade/questions/sheet.ts';
 import { runOf, type Schedule } from '../../../run/schedule.ts';
 import type { Judged } from '../../../run/search/player.ts';
 import { Stream } from '../../../sim/random.ts';
@@ -54,11 +59,13 @@ export interface Prediction extends Pick<PlayedSpot, 'situation' | 'answer'> {
   readonly conditions: readonly RanCondition[];
 }
 
-type SpotOrder = Pick<SheetOrder, 'seed' | 'reader'>;
+type SpotOrder = Pick<SheetOrder, 'seed' | 'reader' | 'asked'>;
 
 /** A tutor can follow this many lines of a key while the student talks. */
 const DECIDING_MAX = 3;
 const CONDITIONS_MAX = 12;
+/** The number of terms from which a sheet chooses. */
+const TERM_CHOICES = 3;
 
 /** The answer for changed code whose handler throws an error, or returns an invalid result. */
 const FAILS = 'The handler fails.';
@@ -86,13 +93,12 @@ export function predict(raft: QuestionedRaft, spot: Spot, order: SpotOrder): Pre
 /** Plays the script of a spot. `played` is `null` if it has ended early. */
 function playSpot(
   spot: Spot,
-  { seed, reader }: SpotOrder,
+  order: SpotOrder,
   judged: Judged,
   beforeInput?: () => void,
 ): { readonly solo: Solo; readonly played: PlayedSpot | null } {
-  const random = new Stream(`${seed}`, spot.topic);
-  // A tutor's questions are built around an even term, and a student's around an odd one. So their numbers differ.
-  const term = 2 * random.int(2, 4) + (reader === 'student' ? 1 : 0);
+  const random = new Stream(`${order.seed}`, spot.topic);
+  const term = drawTerm(order, random);
   const { servers: clusterSize = 3, shows } = spot;
   const solo = new Solo(judged, clusterSize, random, beforeInput);
   const played = followScript(() => {
@@ -100,6 +106,8 @@ function playSpot(
     const { events, ended } = solo.run.player;
     const last = events.at(-1);
     need(last?.kind === 'step' || last?.kind === 'fault');
+    // A question cannot be about a message of the student's own, such as a pre-vote.
+    need(last.input.type !== 'deliver' || last.input.message.type !== 'Custom');
     need(ended === null || ended.verdict === 'crashed');
     const steps = stepsAmong(events);
     const earlier = steps.findLast(({ n }) => n < last.n);
@@ -112,6 +120,16 @@ function playSpot(
   return { solo, played };
 }
 
+/**
+ * Chooses the term around which a spot is built. It is even for a tutor, and odd for a student's practice. Each partner
+ * has a range of their own. So none of them ever sees the numbers of another.
+ */
+function drawTerm({ reader, asked = [] }: SpotOrder, random: Stream): number {
+  const earlierPartners = Math.ceil(asked.length / SHEET_MAX.questions);
+  const evenTerm = 2 * (2 + TERM_CHOICES * earlierPartners + random.int(0, TERM_CHOICES - 1));
+  return reader === 'tutor' ? evenTerm : evenTerm + 1;
+}
+
 function decidingEdits(
   raft: QuestionedRaft,
   { spot, order, played }: { spot: Spot; order: SpotOrder; played: PlayedSpot },
@@ -122,15 +140,15 @@ function decidingEdits(
   // Each input clears the record, so it ends with the cuts of the last step.
   playSpot(spot, order, judged, () => code.takeReached());
   const situation = canonical(played.situation);
-  const found = code.takeReached().flatMap((cut): RankedEdit[] => {
-    const other = code.without(cut, () => playSpot(spot, order, judged)).played;
-    if (other === null || canonical(other.situation) !== situation) return [];
+  const found = code.tryEach(code.takeReached(), (cut): RankedEdit | null => {
+    const other = playSpot(spot, order, judged).played;
+    if (other === null || canonical(other.situation) !== situation) return null;
     const otherAnswer = other.answer.filter((sentence, at) => sentence !== played.answer[at]);
     const edit = otherAnswer.length > 0 ? raft.ownEditOf(cut) : null;
     const tier = edit && tierOf(raft, cut, { spot, played, other });
-    if (edit === null || tier === null) return [];
+    if (edit === null || tier === null) return null;
     const spread = differingSteps(other.steps, played.steps).length;
-    return [{ cut, edit, otherAnswer, tier, spread }];
+    return { cut, edit, otherAnswer, tier, spread };
   });
   const bestTier = Math.min(...found.map(({ tier }) => tier));
   const ranked = found
@@ -203,7 +221,9 @@ function showConditions(conditions: readonly RanCondition[]): readonly SheetPart
       ([file, lines]): SheetPart => ({
         kind: 'code',
         place: file,
-        lines: lines.map(({ number, text, change }) => ({ number, text, change })),
+        lines: lines
+          .map(({ number, text, change }) => ({ number, text, change }))
+          .sort((a, b) => a.number - b.number),
       }),
     ),
   ];

@@ -13,8 +13,8 @@ function commitsMore(changed: StepEvent, original: StepEvent): boolean {
 const ON_THE_LOG = {
   lab: '2B',
   shows: ['log', 'commitIndex'],
-  ask: 'What is its log afterwards, and what does it reply?',
-  answer: [ANSWERS.log, ANSWERS.acknowledgement],
+  ask: 'Does it accept the request, and what is its log afterwards?',
+  answer: [ANSWERS.acknowledgement, ANSWERS.log],
   drawsLog: true,
 } as const;
 
@@ -89,7 +89,7 @@ export const REPLICATION_SPOTS: readonly Spot[] = [
   },
   {
     ...ON_THE_VOTE,
-    topic: 'a candidate with an older log',
+    topic: 'the last term decides a vote',
     idea: 'The term of the last entry decides which log is more up to date, and the length only breaks a tie. The voter takes over the newer term in any case (§5.4.1).',
     play(solo, { term, random }) {
       const older = entriesOfTerm(term - 2, random.int(4, 5));
@@ -101,7 +101,7 @@ export const REPLICATION_SPOTS: readonly Spot[] = [
   },
   {
     ...ON_THE_VOTE,
-    topic: 'a candidate with a shorter log',
+    topic: 'logs with the same last term',
     idea: "If the last terms are equal, the candidate's log must be at least as long as the voter's. The voter takes over the newer term in any case (§5.4.1).",
     play(solo, { term, random }) {
       const log = entriesOfTerm(term - 1, random.int(3, 5));

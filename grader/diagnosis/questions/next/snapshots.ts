@@ -75,8 +75,8 @@ export const SNAPSHOT_SPOTS: readonly Spot[] = [
     topic: 'entries inside the snapshot',
     idea: "The request begins inside the follower's snapshot. Those entries are committed, so they equal the leader's. The follower can skip them, and take the rest (§7).",
     shows: ['log', 'commitIndex'],
-    ask: 'What is its log afterwards, and what does it reply?',
-    answer: [ANSWERS.log, ANSWERS.acknowledgement],
+    ask: 'Does it accept the request, and what is its log afterwards?',
+    answer: [ANSWERS.acknowledgement, ANSWERS.log],
     drawsLog: true,
     isMistake: differsIn(ANSWERS.log),
     play(solo, { term, random }) {

@@ -4,6 +4,7 @@
  */
 import type {
   AppendEntriesRequest,
+  Custom,
   LogEntry,
   Message,
   ServerId,
@@ -43,6 +44,7 @@ export class Solo {
   readonly peers: readonly [ServerId, ServerId, ...ServerId[]];
   /** Called before each input of the server. */
   readonly #beforeInput: () => void;
+  readonly #judged: Judged;
 
   constructor(judged: Judged, size: number, random: Stream, beforeInput = (): void => {}) {
     this.servers = serverNames(size);
@@ -51,6 +53,7 @@ export class Solo {
     this.peers = [first, second, ...others];
     this.run = new ScriptedRun(judged, this.servers, this.peers);
     this.#beforeInput = beforeInput;
+    this.#judged = judged;
   }
 
   get step(): StepEvent {
@@ -106,6 +109,8 @@ export class Solo {
   hearCandidate({ from, term, log }: AppendOrder): void {
     const [lastLogIndex, lastLogTerm] = [log.length, log.at(-1) ?? 0];
     this.hear({ type: 'RequestVoteRequest', from, term, lastLogIndex, lastLogTerm });
+    // Some Rafts ignore a candidate while they have a leader. That is not what any question is about.
+    need(this.state.currentTerm >= term);
   }
 
   hearVote(from: ServerId, term: number, voteGranted = true): void {
@@ -129,6 +134,11 @@ export class Solo {
   campaign(): void {
     const { currentTerm } = this.state;
     this.undergo('electionTimeout');
+    // A Raft with a pre-vote first sends messages of its own.
+    for (const { message } of this.run.player.sent) {
+      const isWaiting = message.type === 'Custom' && this.state.currentTerm === currentTerm;
+      if (isWaiting) for (const reply of this.#repliesTo(message)) this.hear(reply);
+    }
     need(this.state.role === 'candidate' && this.state.currentTerm === currentTerm + 1);
   }
 
@@ -144,6 +154,18 @@ export class Solo {
   compact(index: number): void {
     this.takeSnapshot(index);
     need(snapshotIndex(this.state) === index);
+  }
+
+  /** Only the student's code knows how to answer its own messages. So a newly started server answers for the puppet. */
+  #repliesTo(message: Custom): readonly Message[] {
+    const { from, to } = message;
+    const standIn = new ScriptedRun({ ...this.#judged, properties: [] }, this.servers, [from]);
+    const replies = standIn.deliver(standIn.say(message)).map((sent) => sent.message);
+    // The stand-in has not lived through the earlier terms.
+    const term = this.state.currentTerm;
+    return replies
+      .filter((reply) => reply.from === to && reply.to === from)
+      .map((reply) => ({ ...reply, term: Math.max(reply.term, term) }));
   }
 }
 

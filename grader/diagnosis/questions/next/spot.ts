@@ -25,7 +25,7 @@ export interface Spot {
   readonly lab: QuestionLab;
   /** See `CodeQuestion`. A sheet never has a spot and a hazard with the same topic. */
   readonly topic: string;
-  /** A sheet has only one spot of a family, because their questions are alike. */
+  /** A sheet avoids two spots of one family, because their questions are alike. */
   readonly family?: string;
   /** What the paper demands here, and why. */
   readonly idea: string;

@@ -58,7 +58,7 @@ export function harmfulEdits(
   const isHarmedAnyway = playHazard(raft, hazard) !== null;
   const reached = code.takeReached();
   if (isHarmedAnyway) return [];
-  const found = reached.flatMap((cut) => code.without(cut, () => tryCut(raft, hazard, cut)) ?? []);
+  const found = code.tryEach(reached, (cut) => tryCut(raft, hazard, cut));
   return random.shuffle(found).sort((a, b) => a.breadth - b.breadth);
 }
 
@@ -119,13 +119,18 @@ function contrastAt(
   return { changed: `${server} ${aspect(step)}.`, original: `${server} ${aspect(originalStep)}.` };
 }
 
-export function whyQuestion({ hazard, edit, story, harm, states }: HarmfulEdit): CodeQuestion {
+export function whyQuestion(found: HarmfulEdit): CodeQuestion {
+  const { hazard, edit, schedule, story, harm, states } = found;
+  const hasPreVotes = schedule.steps.some(
+    (step) => step.does === 'deliver' && step.message.type === 'Custom',
+  );
+  const omission = hasPreVotes ? ' The story leaves out its pre-votes.' : '';
   const hasEntries = [...states.values()].some((state) => lastIndex(state) > 0);
   const logs = [...states].map(([server, state]) =>
     drawLog(`${server}, ${state.role} in term ${state.currentTerm}`, state, true),
   );
   const drawing: readonly SheetPart[] = hasEntries ? [{ kind: 'logs', logs }] : [];
-  const commits = hazard.lab === '2A' ? '' : ', and commit its commands';
+  const commits = hazard.lab === '2A' ? '' : ', and commit a first command';
   return {
     kind: 'why',
     lab: hazard.lab,
@@ -145,7 +150,7 @@ export function whyQuestion({ hazard, edit, story, harm, states }: HarmfulEdit):
       { kind: 'point', text: hazard.idea },
       {
         kind: 'text',
-        text: `One run with ${states.size} servers, in which all other messages are lost. Other stories can be right, too.`,
+        text: `One run with ${states.size} servers, which loses every message that it does not need.${omission} Other stories can be right, too.`,
       },
       { kind: 'story', steps: story },
       ...drawing,

@@ -13,7 +13,7 @@ export interface Hazard {
   readonly lab: QuestionLab;
   /** See `CodeQuestion`. */
   readonly topic: string;
-  /** A sheet has only one hazard of a family, because their answers are alike. */
+  /** A sheet avoids two hazards of one family, because their answers are alike. */
   readonly family?: string;
   /** The rule, and why Raft needs it. A good answer says as much. */
   readonly idea: string;

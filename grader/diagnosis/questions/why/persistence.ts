@@ -9,7 +9,7 @@ import type { Stage } from './stage.ts';
 export const PERSISTENCE_HAZARDS: readonly Hazard[] = [
   {
     lab: '2C',
-    topic: 'a vote must survive a crash',
+    topic: 'term and vote must survive a crash',
     family: 'a forgotten vote',
     idea: 'A server must store its term and its vote before it replies, and load both after a crash. Otherwise it can vote twice in one term (Figure 2, "Persistent state").',
     play(stage) {
@@ -20,7 +20,7 @@ export const PERSISTENCE_HAZARDS: readonly Hazard[] = [
   },
   {
     lab: '2C',
-    topic: "a candidate's vote must survive a crash",
+    topic: "a candidate's term and vote must survive a crash",
     family: 'a forgotten vote',
     idea: 'A candidate must store its new term and its vote for itself, and load both after a crash. Otherwise it can give the same vote to a rival (Figure 2, "Persistent state").',
     play(stage) {

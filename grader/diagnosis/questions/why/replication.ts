@@ -15,7 +15,7 @@ function acceptsEntries(step: StepEvent): boolean {
 export const REPLICATION_HAZARDS: readonly Hazard[] = [
   {
     lab: '2B',
-    topic: 'a candidate with a shorter log',
+    topic: 'logs with the same last term',
     family: 'comparing logs',
     idea: 'If the last terms are equal, a voter denies a candidate with a shorter log. That candidate may lack a committed entry (§5.4.1).',
     play(stage) {
@@ -30,7 +30,7 @@ export const REPLICATION_HAZARDS: readonly Hazard[] = [
   },
   {
     lab: '2B',
-    topic: 'a candidate with an older log',
+    topic: 'the last term decides a vote',
     family: 'comparing logs',
     idea: 'A voter denies a candidate whose last entry has an older term, however long its log is. That candidate may lack a committed entry (§5.4.1).',
     play(stage) {

@@ -123,7 +123,7 @@ export const SNAPSHOT_HAZARDS: readonly Hazard[] = [
       stage.announceCommit('s1', 's2');
       const index = stage.run.stateOf('s2').lastApplied;
       stage.run.take({ does: 'takeSnapshot', server: 's2', behind: 0 });
-      stage.goesWrong('s2', `s2 applies it, and takes a snapshot up to index ${index}.`, {
+      stage.goesWrong('s2', `s2 takes a snapshot up to index ${index}.`, {
         aspect: ASPECTS.log,
         when: ({ state }) => snapshotIndex(state) === index && lastIndex(state) > index,
       });
@@ -185,5 +185,4 @@ function applyNextCommand(stage: Stage): void {
   const command = `x = ${lastIndex(stage.run.stateOf('s1')) + 1}`;
   stage.commit('s1', command, ['s2']);
   stage.announceCommit('s1', 's2');
-  stage.tell('s2 hears of the commit, and applies its entry at that index.');
 }

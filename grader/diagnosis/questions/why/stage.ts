@@ -59,17 +59,21 @@ export class Stage {
     this.tell(sentence);
   }
 
-  /** Lets a server time out until it is a candidate in this term. It tells nothing. */
-  campaign(candidate: ServerId, term: number): void {
+  /** Lets a server time out until it is a candidate in this term, and returns the number of timeouts. */
+  campaign(candidate: ServerId, term: number): number {
     const { run } = this;
     // A former leader has no election timer until it learns of a newer term.
     if (run.stateOf(candidate).role === 'leader') this.#depose(candidate);
-    while (run.stateOf(candidate).currentTerm < term) {
+    let timeouts = 0;
+    for (; run.stateOf(candidate).currentTerm < term; timeouts++) {
       const termBefore = run.stateOf(candidate).currentTerm;
-      this.#voteRequests.set(candidate, run.take({ does: 'electionTimeout', server: candidate }));
+      const sent = run.take({ does: 'electionTimeout', server: candidate });
+      const hasBegun = run.stateOf(candidate).currentTerm > termBefore;
+      this.#voteRequests.set(candidate, hasBegun ? sent : this.#winPreVote(sent));
       need(run.stateOf(candidate).currentTerm > termBefore);
     }
     need(run.stateOf(candidate).currentTerm === term);
+    return timeouts;
   }
 
   /** Delivers a candidate's latest request to a server, and returns what that server sends. It tells nothing. */
@@ -93,7 +97,7 @@ export class Stage {
   }
 
   elect(candidate: ServerId, term: number, voters: readonly ServerId[]): void {
-    this.campaign(candidate, term);
+    const timeouts = this.campaign(candidate, term);
     for (const voter of voters) {
       const vote = this.ask(candidate, voter);
       need(isGranted(vote));
@@ -101,7 +105,12 @@ export class Stage {
     }
     this.#needLeader(candidate, term);
     const votes = voters.length === 1 ? 'vote' : 'votes';
-    this.tell(`${candidate} wins term ${term} with the ${votes} of ${listed(voters)}.`);
+    // A server that has missed a term needs a timeout for that one, too.
+    const wins =
+      timeouts > 1
+        ? `times out ${timeouts === 2 ? 'twice' : `${timeouts} times`}, and wins`
+        : 'wins';
+    this.tell(`${candidate} ${wins} term ${term} with the ${votes} of ${listed(voters)}.`);
   }
 
   /** Gives a server a client's command, and returns its index. It tells nothing. */
@@ -170,10 +179,11 @@ export class Stage {
     return request;
   }
 
-  /** Sends a follower a heartbeat, from which it learns the leader's `commitIndex`. It tells nothing. */
+  /** Sends a follower a heartbeat, from which it learns the leader's `commitIndex`. */
   announceCommit(leader: ServerId, follower: ServerId): void {
     this.run.deliver(this.request(leader, follower));
     need(this.run.stateOf(follower).commitIndex === this.run.stateOf(leader).commitIndex);
+    this.tell(`${follower} hears of the commit, and applies its entry at that index.`);
   }
 
   /** A server takes a snapshot of all that it has applied. */
@@ -193,6 +203,21 @@ export class Stage {
     this.tell(
       `From now on, ${listed(others)} cannot be reached. ${listed(servers)} lose no more messages${client}.`,
     );
+  }
+
+  /** Delivers the messages of a Raft with a pre-vote, until they lead to real vote requests. Returns those. */
+  #winPreVote(requests: readonly SentMessage[]): readonly SentMessage[] {
+    const { run } = this;
+    for (const request of requests.filter(({ message }) => message.type === 'Custom')) {
+      const voter = request.message.to;
+      const { role, leaderId } = run.stateOf(voter);
+      if (role === 'leader') continue;
+      // A follower grants no pre-vote until it has missed its leader, too.
+      if (leaderId !== null) run.take({ does: 'electionTimeout', server: voter });
+      const sent = run.deliver(request).flatMap((reply) => run.deliver(reply));
+      if (sent.some(({ message }) => message.type === 'RequestVoteRequest')) return sent;
+    }
+    return [];
   }
 
   /** Delivers the vote request of a newer term to a leader, and loses its reply. */
