@@ -62,7 +62,7 @@ const CASES = ['reference', ...STYLES.map(({ name }) => name)].flatMap((style) =
   QUESTION_LABS.map((lab) => ({ style, lab })),
 );
 
-describe.each(shard(CASES, [{ style: 'undergraduate', lab: '2D' }]))(
+describe.each(shard(CASES, [{ style: 'undergraduate', lab: '2D' as const }]))(
   '$style in lab $lab',
   async ({ style, lab }) => {
     const folder = await folderOf(style);

@@ -89,13 +89,14 @@ export class QuestionedRaft {
 
   #findCommonCuts(code: CutCode): ReadonlySet<Cut> {
     const stage = new Stage(new ScriptedRun(this.withCuts([]), serverNames(3)));
-    const reachedIn = (action: () => unknown): ReadonlySet<Cut> => {
+    const reachedIn = (action: () => unknown): readonly Cut[] => {
       code.takeReached();
       followScript(action);
-      return new Set(code.takeReached());
+      return code.takeReached();
     };
-    const inTimeout = reachedIn(() => stage.campaign('s1', 1));
-    return inTimeout.intersection(reachedIn(() => stage.ask('s1', 's2')));
+    const inTimeout = new Set(reachedIn(() => stage.campaign('s1', 1)));
+    const inVote = reachedIn(() => stage.ask('s1', 's2'));
+    return new Set(inVote.filter((cut) => inTimeout.has(cut)));
   }
 
   #playCalmly(calmRun: CalmRun): boolean {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { makeSheet } from '../../diagnosis/questions/sheet.ts';
-import { QUESTION_LABS } from '../../grade/questions/sheet.ts';
+import { QUESTION_LABS, type QuestionLab } from '../../grade/questions/sheet.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { goCopy, HAS_GO } from '../../testing/go.test-helper.ts';
 import { loadRaft } from '../../worker/load-raft.ts';
 import { compile } from '../../worker/local/compile.ts';
 
 describe.runIf(HAS_GO)('a Raft in Go', () => {
-  it.each(shard(QUESTION_LABS, ['2B']))(
+  it.each(shard<QuestionLab>(QUESTION_LABS, ['2B']))(
     'gets four predictions on lab %s, with its conditions',
     async (lab) => {
       const subject = loadRaft(await compile(goCopy()));

@@ -33,7 +33,7 @@ export class TokenizedFile {
     }
     this.tokens = tokens;
     this.text = withoutComments(source, comments).slice(0, end);
-    const breaks = source.matchAll(LINE_BREAK);
+    const breaks = [...source.matchAll(LINE_BREAK)];
     this.#lineStarts = [0, ...breaks.map(({ index, 0: found }) => index + found.length)];
   }
 
