@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { safetyRulesOf } from '../checkers/property.ts';
-import type { SourceEdit } from '../diagnosis/questions/edits/source-edit.ts';
+import type { ShownEdit } from '../diagnosis/questions/edits/source-edit.ts';
 import { predict } from '../diagnosis/questions/next/predict.ts';
 import { QuestionedRaft } from '../diagnosis/questions/questioned-raft.ts';
 import { stepsAmong } from '../diagnosis/questions/scripted-run.ts';
@@ -44,7 +44,7 @@ function rulesOf(lab: QuestionLab) {
 }
 
 /** Replaces the removed lines of a diff by its added ones, and compiles the result. */
-async function loadEdited(folder: string, raft: LoadedRaft, { file, diff }: SourceEdit) {
+async function loadEdited(folder: string, raft: LoadedRaft, { file, diff }: ShownEdit) {
   const source = raft.bundle.sources?.[file] ?? '';
   const lines = source.split('\n');
   const textsOf = (change: string) => diff.filter((line) => line.change === change);

@@ -8,7 +8,7 @@ import type { RunEnded } from '../../run/verdict.ts';
 import { isLoaded } from '../../sandbox/load/load.ts';
 import { CutCode } from './edits/cut-code.ts';
 import type { Cut } from './edits/cuts.ts';
-import type { SourceEdit } from './edits/source-edit.ts';
+import type { ShownEdit } from './edits/source-edit.ts';
 import { followScript, need, ScriptedRun, serverNames } from './scripted-run.ts';
 import { GUARANTEES } from './why/harm.ts';
 import { X1, X2, X3 } from './why/hazard.ts';
@@ -65,7 +65,7 @@ export class QuestionedRaft {
   }
 
   /** The edit of a cut; `null` if it cannot be shown, or if the student wrote none of its lines. */
-  ownEditOf(cut: Cut): SourceEdit | null {
+  ownEditOf(cut: Cut): ShownEdit | null {
     const edit = this.code?.editOf(cut) ?? null;
     const isOwn = edit?.diff.some(
       ({ change, text }) => change === 'removed' && !this.isGiven(edit.file, text),

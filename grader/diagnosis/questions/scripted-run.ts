@@ -17,7 +17,7 @@ const OFF_SCRIPT = new OffScript();
 /** No script needs more steps. The limit ends an endless exchange of messages. */
 const STEPS_MAX = 150;
 
-type WithoutId<Step> = Step extends unknown ? Omit<Step, 'id'> : never;
+type UnnumberedStep<Step> = Step extends unknown ? Omit<Step, 'id'> : never;
 
 /** Ends the script unless the condition holds. */
 export function need(condition: unknown): asserts condition {
@@ -76,7 +76,7 @@ export class ScriptedRun {
   }
 
   /** Takes a step, and returns the messages that it sends. The script ends if the step is impossible. */
-  take(step: WithoutId<ScheduleStep>): readonly SentMessage[] {
+  take(step: UnnumberedStep<ScheduleStep>): readonly SentMessage[] {
     need(this.#steps.length < STEPS_MAX);
     const numbered = { ...step, id: this.#steps.length + 1 };
     need(this.player.take(numbered));

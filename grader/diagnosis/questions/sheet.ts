@@ -21,7 +21,7 @@ import type { Judged } from '../../run/search/player.ts';
 import type { RunEnded } from '../../run/verdict.ts';
 import { Stream } from '../../sim/random.ts';
 import { canonical } from '../../trace/json.ts';
-import type { SourceEdit } from './edits/source-edit.ts';
+import type { ShownEdit } from './edits/source-edit.ts';
 import { ELECTION_SPOTS } from './next/elections.ts';
 import { PERSISTENCE_SPOTS } from './next/persistence.ts';
 import { nextQuestion, predict } from './next/predict.ts';
@@ -133,7 +133,7 @@ class SheetChoice {
     if (prediction !== null && !this.#isUsed(edit)) this.#add(spot, nextQuestion(prediction), edit);
   }
 
-  #add({ topic, family = topic }: Spot | Hazard, question: CodeQuestion, edit?: SourceEdit): void {
+  #add({ topic, family = topic }: Spot | Hazard, question: CodeQuestion, edit?: ShownEdit): void {
     // An odd Raft can make a text or a list longer than the grader accepts.
     const checked = parseMessage(codeQuestion, question);
     if (checked === null) return;
@@ -144,12 +144,12 @@ class SheetChoice {
     for (const { number } of lines ?? []) this.#usedLines.add(`${edit?.file}:${number}`);
   }
 
-  #isUsed(edit: SourceEdit | undefined): boolean {
+  #isUsed(edit: ShownEdit | undefined): boolean {
     return removedBy(edit).some(({ number }) => this.#usedLines.has(`${edit?.file}:${number}`));
   }
 }
 
-function removedBy(edit: SourceEdit | undefined): readonly SheetLine[] {
+function removedBy(edit: ShownEdit | undefined): readonly SheetLine[] {
   return edit?.diff.filter(({ change }) => change === 'removed') ?? [];
 }
 

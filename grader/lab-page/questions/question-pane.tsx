@@ -57,7 +57,7 @@ export function QuestionPane({ sheet: { questions, shortfall }, onMore }: Questi
   );
 }
 
-interface QuestionProps {
+interface OneQuestionProps {
   readonly question: CodeQuestion;
   /** Such as `1 of 4`. */
   readonly count: string;
@@ -66,7 +66,7 @@ interface QuestionProps {
   onNext(): void;
 }
 
-function Question({ question, count, next, onNext }: QuestionProps) {
+function Question({ question, count, next, onNext }: OneQuestionProps) {
   const { kind, topic, key } = question;
   const showsKey = useSignal(false);
   const newest = useRef<HTMLHeadingElement>(null);

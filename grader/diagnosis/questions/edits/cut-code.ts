@@ -16,7 +16,7 @@ import {
 import { compiled, type LoadedRaft } from '../../../sandbox/load/load.ts';
 import { calleeOf, ParsedBundle } from '../../program.ts';
 import { type Cut, findCuts } from './cuts.ts';
-import { editOf, type SourceEdit } from './source-edit.ts';
+import { editOf, type ShownEdit } from './source-edit.ts';
 import { SourceFinder } from './source-finder.ts';
 
 /** The data that all servers share with the engine. */
@@ -53,7 +53,7 @@ export class CutCode {
   readonly #finder: SourceFinder;
   /** See {@link WORK_MAX}. */
   #work = 0;
-  readonly #edits = new Map<Cut, SourceEdit | null>();
+  readonly #edits = new Map<Cut, ShownEdit | null>();
 
   constructor({ bundle, confined, explain, handlersIn }: LoadedRaft) {
     const tokens: Token[] = [];
@@ -118,7 +118,7 @@ export class CutCode {
   }
 
   /** The cut as a change to the student's file; `null` if it cannot be shown in a few lines. */
-  editOf(cut: Cut): SourceEdit | null {
+  editOf(cut: Cut): ShownEdit | null {
     if (!this.#edits.has(cut)) this.#edits.set(cut, editOf(cut, this.#finder));
     return this.#edits.get(cut) ?? null;
   }

@@ -5,7 +5,7 @@ import type { Cut } from './cuts.ts';
 import type { SourceFinder, TokenRange } from './source-finder.ts';
 import { linesOf, type TokenizedFile } from './tokenized-file.ts';
 
-export interface SourceEdit {
+export interface ShownEdit {
   readonly file: string;
   /** The file and the function, such as `election.ts, in becomeLeader`. */
   readonly place: string;
@@ -16,7 +16,7 @@ export interface SourceEdit {
 }
 
 /** A text that takes the place of the characters from `start` up to `end`. */
-interface Replacement {
+interface TextReplacement {
   readonly file: TokenizedFile;
   readonly start: number;
   readonly end: number;
@@ -33,7 +33,7 @@ const CONTEXT_LINES = 2;
 const QUOTE_MAX = 70;
 
 /** Returns `null` if the code of the cut is not found in its file, or is too long to show. */
-export function editOf(cut: Cut, finder: SourceFinder): SourceEdit | null {
+export function editOf(cut: Cut, finder: SourceFinder): ShownEdit | null {
   const range = finder.find(cut.node);
   const replacement = range && replacementOf(cut, range, finder);
   const diff = replacement && diffOf(replacement);
@@ -42,7 +42,7 @@ export function editOf(cut: Cut, finder: SourceFinder): SourceEdit | null {
   return diff && { file, place, diff, words: replacement.words };
 }
 
-function replacementOf(cut: Cut, range: TokenRange, finder: SourceFinder): Replacement | null {
+function replacementOf(cut: Cut, range: TokenRange, finder: SourceFinder): TextReplacement | null {
   const { kind, node, parent } = cut;
   switch (kind) {
     case 'never':
@@ -79,7 +79,7 @@ function replacementOf(cut: Cut, range: TokenRange, finder: SourceFinder): Repla
 function remainingBranch(
   { kind, parent }: Cut,
   finder: SourceFinder,
-): Omit<Replacement, 'words'> | null {
+): Omit<TextReplacement, 'words'> | null {
   if (parent.type !== 'ConditionalExpression') return null;
   const branch = kind === 'always' ? parent.consequent : parent.alternate;
   const [whole, kept] = [finder.find(parent), finder.find(branch)];
@@ -96,7 +96,7 @@ function deletion(
   range: TokenRange,
   separator: string,
   side: 'before' | 'after',
-): Replacement | null {
+): TextReplacement | null {
   const { file, first, last } = range;
   if (textAt(range, side === 'before' ? first - 1 : last + 1) !== separator) return null;
   const { start, end } = stretchOf(range);
@@ -109,13 +109,13 @@ function deletion(
   return { ...deleted, start, end: isOnOneLine ? nextStart : separatorEnd };
 }
 
-function onlyElement(range: TokenRange): Replacement | null {
+function onlyElement(range: TokenRange): TextReplacement | null {
   const isAlone = textAt(range, range.first - 1) === '[' && textAt(range, range.last + 1) === ']';
   const words = `Without ${quote(range, 'this element')}`;
   return isAlone ? { ...stretchOf(range), text: '', words } : null;
 }
 
-function diffOf({ file, start, end, text }: Replacement): readonly SheetLine[] | null {
+function diffOf({ file, start, end, text }: TextReplacement): readonly SheetLine[] | null {
   const [first, last] = [file.lineAt(start), file.lineAt(end)];
   if (last - first >= REMOVED_LINES_MAX) return null;
   const before = file.text.slice(file.startOf(first), start);
@@ -159,7 +159,11 @@ function textAt({ file }: TokenRange, position: number): string | undefined {
   return file.tokens[position]?.text;
 }
 
-function stretchOf({ file, first, last }: TokenRange): Pick<Replacement, 'file' | 'start' | 'end'> {
+function stretchOf({
+  file,
+  first,
+  last,
+}: TokenRange): Pick<TextReplacement, 'file' | 'start' | 'end'> {
   return { file, start: file.tokens[first]?.start ?? 0, end: file.tokens[last]?.end ?? 0 };
 }
 

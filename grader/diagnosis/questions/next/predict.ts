@@ -15,7 +15,7 @@ import { Stream } from '../../../sim/random.ts';
 import type { StepEvent } from '../../../trace/event.ts';
 import { canonical } from '../../../trace/json.ts';
 import { type Cut, changesCondition, isBlunt } from '../edits/cuts.ts';
-import { type SourceEdit, unindented } from '../edits/source-edit.ts';
+import { type ShownEdit, unindented } from '../edits/source-edit.ts';
 import { type QuestionedRaft, simplestRunOf } from '../questioned-raft.ts';
 import { differingSteps, followScript, need, stepsAmong } from '../scripted-run.ts';
 import { drawLog } from '../words.ts';
@@ -36,7 +36,7 @@ interface PlayedSpot {
 
 /** An edit that changes the answer. */
 export interface DecidingEdit {
-  readonly edit: SourceEdit;
+  readonly edit: ShownEdit;
   /** The sentences of the answer that are different with it. */
   readonly otherAnswer: readonly string[];
 }

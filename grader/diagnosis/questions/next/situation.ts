@@ -7,7 +7,7 @@ import { lastIndex } from '../../../trace/log.ts';
 import { describeRole, drawLog } from '../words.ts';
 import type { ShownField } from './spot.ts';
 
-export interface Situation {
+export interface SpotSituation {
   readonly server: ServerId;
   readonly clusterSize: number;
   readonly before: ServerState;
@@ -33,7 +33,7 @@ const OWN_FIELDS_MAX = 6;
 const OWN_FIELD_LENGTH = 60;
 
 export function showSituation(
-  { server, clusterSize, before, input }: Situation,
+  { server, clusterSize, before, input }: SpotSituation,
   shown: readonly ShownField[],
 ): readonly SheetPart[] {
   const showsLog = shown.includes('log');

@@ -18,7 +18,7 @@ import type { StepEvent } from '../../../trace/event.ts';
 import { canonical } from '../../../trace/json.ts';
 import { lastIndex } from '../../../trace/log.ts';
 import { type Cut, isBlunt } from '../edits/cuts.ts';
-import type { SourceEdit } from '../edits/source-edit.ts';
+import type { ShownEdit } from '../edits/source-edit.ts';
 import { type QuestionedRaft, simplestRunOf } from '../questioned-raft.ts';
 import {
   differingSteps,
@@ -30,12 +30,12 @@ import {
 import { drawLog } from '../words.ts';
 import { describeHarm, GUARANTEES } from './harm.ts';
 import type { Hazard } from './hazard.ts';
-import { Stage, type Turn } from './stage.ts';
+import { type SpoiledStep, Stage } from './stage.ts';
 
 /** A hazard that has come true. */
 export interface HarmfulEdit {
   readonly hazard: Hazard;
-  readonly edit: SourceEdit;
+  readonly edit: ShownEdit;
   readonly schedule: Schedule;
   readonly story: readonly StoryStep[];
   readonly harm: string;
@@ -106,7 +106,7 @@ function tryCut(raft: QuestionedRaft, hazard: Hazard, cut: Cut): HarmfulEdit | n
 
 /** Compares two runs that end with the step that goes wrong. Returns `null` unless they fit condition 3. */
 function contrastAt(
-  { step, aspect }: Turn,
+  { step, aspect }: SpoiledStep,
   changed: readonly StepEvent[],
   original: readonly StepEvent[],
 ): NonNullable<StoryStep['contrast']> | null {

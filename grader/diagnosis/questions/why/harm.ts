@@ -21,10 +21,10 @@ export const GUARANTEES: readonly Property[] = [
   stateMachineSafety,
 ];
 
-type EndedRun = Pick<PlayedSchedule, 'events' | 'untimed' | 'ended'>;
+type FinishedRun = Pick<PlayedSchedule, 'events' | 'untimed' | 'ended'>;
 
 /** Describes the harm of a run that was judged by {@link GUARANTEES}; `null` if there is none. */
-export function describeHarm(run: EndedRun, healing: Healing | undefined): string | null {
+export function describeHarm(run: FinishedRun, healing: Healing | undefined): string | null {
   const { events, untimed, ended } = run;
   if (healing !== undefined) {
     const isStalled = ended?.verdict === 'no progress';

@@ -15,7 +15,7 @@ import { commandOf, listed } from '../words.ts';
 export type Aspect = (step: StepEvent) => string;
 
 /** The step at which the changed code goes wrong. */
-export interface Turn {
+export interface SpoiledStep {
   /** The position of its sentence in the story. */
   readonly sentence: number;
   readonly step: StepEvent;
@@ -28,7 +28,7 @@ const ROUNDS_MAX = 4;
 export class Stage {
   readonly run: ScriptedRun;
   readonly story: string[] = [];
-  turn: Turn | null = null;
+  turn: SpoiledStep | null = null;
   /** The vote requests of each server's latest election. */
   readonly #voteRequests = new Map<ServerId, readonly SentMessage[]>();
   readonly #skipsSnapshots: boolean;
