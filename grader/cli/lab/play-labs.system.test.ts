@@ -70,8 +70,8 @@ describe('a lab', () => {
       Lab 2A is done: 6 of 6 points. What to try next:
         Lab 2B, Log replication: npx raft-lab lab 2B --watch
         More seeds, as a grading may use: npx raft-lab lab 2A --watch
-        Questions on your code: npx raft-lab lab 2A --questions
         A longer search for bugs: npx raft-lab search skeleton --lab 2A
+        Questions on your code: npx raft-lab lab 2A --questions
       "
     `);
   });

@@ -54,10 +54,11 @@ it('finished labs end in "done", and not in a report about a lab that is not beg
   const choice = choiceOf(await studentRaft(), '2A.6', '2B.1', '2C.1', '2D.1', '2E.1', '2E.8');
   const results = await played({ ...choice, isWhole: true }, {});
   const lines = closingLines(results, { size: null, paint: unpainted });
-  expect(lines.at(-5)).toMatch(/^Labs 2A to 2D are done: (\d+) of \1 points\. What to try next:$/);
-  expect(lines.at(-4)).toContain('npx raft-lab lab 2E --watch');
-  expect(lines.at(-6)).toMatch(/^Read steps 6 to 7 of lab 2D too/);
-  expect(lines).toHaveLength(13);
+  expect(lines.at(-6)).toMatch(/^Labs 2A to 2D are done: (\d+) of \1 points\. What to try next:$/);
+  expect(lines.at(-5)).toContain('npx raft-lab lab 2E --watch');
+  expect(lines.at(-1)).toContain('npx raft-lab lab 2D --questions');
+  expect(lines.at(-7)).toMatch(/^Read steps 6 to 7 of lab 2D too/);
+  expect(lines).toHaveLength(14);
 });
 
 describe('a worker', () => {

@@ -334,14 +334,14 @@ function nextCommands(
   if (results.isWatched)
     lines.push(`Many more seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`);
   else lines.push(`${moreSeedsCommand(results)}${option}`);
-  if (hasQuestions(newest.id))
-    lines.push(`Questions on your code: npx raft-lab lab ${newest.id} --questions${option}`);
   if (supports(newest, 'search'))
     lines.push(`A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`);
   if (supports(newest, '--raft'))
     lines.push(`On your own Raft: npx raft-lab lab ${newest.id} --raft own${option}`);
   if (hasFeature(newest, 'crashes') || supports(newest, 'cluster'))
     lines.push(`Real servers: npx raft-lab cluster${argument}`);
+  if (hasQuestions(newest.id))
+    lines.push(`Questions on your code: npx raft-lab lab ${newest.id} --questions${option}`);
   return lines;
 }
 
