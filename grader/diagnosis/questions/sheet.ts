@@ -69,7 +69,7 @@ export function makeSheet(judged: Judged, order: SheetOrder): QuestionSheet {
   for (const one of [lab, ...earlierLabs]) choice.addFrom(one, 'asked topics');
   const { next = [], why = [] } = Object.groupBy(choice.questions, ({ kind }) => kind);
   const questions = [...next, ...why];
-  return { questions, shortfall: describeShortfall(questions, lab, failure ?? raft.failure) };
+  return { questions, shortfall: describeShortfall(questions, order, failure ?? raft.failure) };
 }
 
 /**
@@ -156,7 +156,7 @@ function removedBy(edit: ShownEdit | undefined): readonly SheetLine[] {
 /** @param failure - The first failure of the Raft in a script. */
 function describeShortfall(
   questions: readonly CodeQuestion[],
-  lab: QuestionLab,
+  { lab, asked = [] }: SheetOrder,
   failure: RunEnded | null,
 ): string | null {
   const isOnLab = questions.some((question) => question.lab === lab);
@@ -164,6 +164,8 @@ function describeShortfall(
   let gap = `This Raft gives only ${counted(questions.length, 'question')}`;
   if (questions.length === 0) gap = 'This Raft gives no questions';
   else if (!isOnLab) gap = `This Raft gives questions only on the labs before ${lab}`;
+  if (failure === null && asked.length > 0)
+    return `${gap}, because the partners have got the others.`;
   return fitted(`${gap}, because ${describeCause(failure)}`);
 }
 
