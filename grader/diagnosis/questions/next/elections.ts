@@ -4,10 +4,11 @@ import { need } from '../scripted-run.ts';
 import type { Solo } from './solo.ts';
 import { ANSWERS, differsIn, type Spot } from './spot.ts';
 
-/** Makes the server a candidate in this term. */
-function campaignIn(solo: Solo, term: number): void {
+/** Makes the server a candidate in this term, or in a later one if its Raft skips terms. Returns its term. */
+function campaignIn(solo: Solo, term: number): number {
   solo.follow({ from: solo.peers[0], term: term - 1, log: [] });
   solo.campaign();
+  return solo.state.currentTerm;
 }
 
 function countsOneMore(changed: StepEvent, original: StepEvent): boolean {
@@ -31,9 +32,9 @@ export const ELECTION_SPOTS: readonly Spot[] = [
     topic: 'a duplicated vote',
     idea: 'The network can duplicate a reply. A candidate needs votes from three different servers of five (§5.2).',
     play(solo, { term }) {
-      campaignIn(solo, term);
-      solo.hearVote(solo.peers[0], term);
-      solo.hearVote(solo.peers[0], term);
+      const current = campaignIn(solo, term);
+      solo.hearVote(solo.peers[0], current);
+      solo.hearVote(solo.peers[0], current);
     },
   },
   {
@@ -41,10 +42,10 @@ export const ELECTION_SPOTS: readonly Spot[] = [
     topic: 'a vote of an old term',
     idea: 'A vote holds for one term. In the present term, that voter may have voted for a rival (§5.1).',
     play(solo, { term }) {
-      campaignIn(solo, term - 1);
+      const old = campaignIn(solo, term - 1);
       solo.campaign();
-      solo.hearVote(solo.peers[0], term);
-      solo.hearVote(solo.peers[1], term - 1);
+      solo.hearVote(solo.peers[0], solo.state.currentTerm);
+      solo.hearVote(solo.peers[1], old);
     },
   },
   {
@@ -92,8 +93,8 @@ export const ELECTION_SPOTS: readonly Spot[] = [
     isMistake: ({ state }) =>
       state.role === 'candidate' ? state.leaderId !== null : state.votedFor === null,
     play(solo, { term }) {
-      campaignIn(solo, term);
-      solo.hearAppend({ from: solo.peers[1], term, log: [] });
+      const current = campaignIn(solo, term);
+      solo.hearAppend({ from: solo.peers[1], term: current, log: [] });
     },
   },
   {
@@ -122,7 +123,7 @@ export const ELECTION_SPOTS: readonly Spot[] = [
     play(solo, { term, random }) {
       solo.follow({ from: solo.peers[0], term: term - 1, log: [] });
       solo.lead();
-      const head = { from: solo.peers[1], term: term + random.int(1, 2) };
+      const head = { from: solo.peers[1], term: solo.state.currentTerm + random.int(1, 2) };
       solo.hear({ type: 'AppendEntriesResponse', ...head, success: false, matchIndex: 0 });
     },
   },
@@ -141,7 +142,7 @@ export const ELECTION_SPOTS: readonly Spot[] = [
     play(solo, { term }) {
       solo.follow({ from: solo.peers[0], term: term - 1, log: [] });
       solo.lead();
-      solo.hearVote(solo.peers[1], term);
+      solo.hearVote(solo.peers[1], solo.state.currentTerm);
     },
   },
 ];

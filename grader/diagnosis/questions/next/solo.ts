@@ -130,7 +130,7 @@ export class Solo {
     need(commitIndex === (order.leaderCommit ?? 0));
   }
 
-  /** Makes the server a candidate in its next term. */
+  /** Makes the server a candidate in a newer term. */
   campaign(): void {
     const { currentTerm } = this.state;
     this.undergo('electionTimeout');
@@ -139,10 +139,10 @@ export class Solo {
       const isWaiting = message.type === 'Custom' && this.state.currentTerm === currentTerm;
       if (isWaiting) for (const reply of this.#repliesTo(message)) this.hear(reply);
     }
-    need(this.state.role === 'candidate' && this.state.currentTerm === currentTerm + 1);
+    need(this.state.role === 'candidate' && this.state.currentTerm > currentTerm);
   }
 
-  /** Makes the server the leader of its next term. */
+  /** Makes the server the leader of a newer term. */
   lead(): void {
     this.campaign();
     const voters = this.peers.slice(0, this.peers.length / 2);
