@@ -26,13 +26,15 @@ describe('the students of a class', () => {
 
   it('are found by a whole name or id first, and then by a part', () => {
     expect(namesFor('ADA')).toEqual(['Lovelace, Ada']);
-    expect(namesFor('bo@example.edu')).toEqual(['BO LI']);
+    expect(namesFor('bo@example.edu')).toEqual(['BO LI (bo@example.edu)']);
     expect(namesFor('Zoë')).toEqual(['Zoe\u0308 Adams']);
-    expect(namesFor('group-1')).toEqual(['Lovelace, Ada', 'Bo Li']);
+    expect(namesFor('group-1')).toEqual(['Lovelace, Ada', 'Bo Li (group-1)']);
   });
 
   it('are not guessed', () => {
-    expect(() => namesFor('bo li')).toThrow('fits several students: Bo Li (group-1), BO LI (li_2)');
+    expect(() => namesFor('bo li')).toThrow(
+      'fits several students: Bo Li (group-1), BO LI (bo@example.edu)',
+    );
     expect(() => namesFor('eve')).toThrow('these results have no student "eve"');
   });
 });

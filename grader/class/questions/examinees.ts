@@ -32,6 +32,7 @@ interface StoredPeople {
 export async function examineesOf(results: StoredPeople): Promise<readonly Examinee[]> {
   const examinees: Examinee[] = [];
   const takenNames = new Set([ALL_SHEETS]);
+  const ids = new Map<string, string | undefined>();
   for (const submission of await results.ids()) {
     const { people } = await results.readRecord(submission);
     // Without a class list, a plain folder names nobody.
@@ -40,11 +41,17 @@ export async function examineesOf(results: StoredPeople): Promise<readonly Exami
       const name = plainly(person.name ?? person.login ?? person.email ?? submission);
       const fileName = unusedName(name, takenNames);
       takenNames.add(fileName);
+      ids.set(fileName, person.login ?? person.email ?? person.student);
       const aliases = [submission, fileName, ...Object.values(person)];
       examinees.push({ name, fileName, submission, position, aliases });
     }
   }
-  return examinees;
+  // A tutor must be able to tell the printed pages of two namesakes apart.
+  const byName = Map.groupBy(examinees, ({ name }) => comparable(name));
+  return examinees.map((one) => {
+    if (byName.get(comparable(one.name))?.length === 1) return one;
+    return { ...one, name: `${one.name} (${plainly(ids.get(one.fileName) ?? one.submission)})` };
+  });
 }
 
 /** `Lovelace, Ada` becomes `lovelace-ada`, or else `lovelace-ada-2`. */
@@ -79,7 +86,9 @@ export function findExaminees(all: readonly Examinee[], text: string): readonly 
   }
   const names = found
     .slice(0, NAMES_MAX)
-    .map(({ name, submission }) => `${name} (${plainly(submission)})`);
+    .map(({ name, submission }) =>
+      name.endsWith(')') ? name : `${name} (${plainly(submission)})`,
+    );
   const more = found.length > NAMES_MAX ? ', and more' : '';
   throw new ClassError(
     `${quoted} fits several students: ${names.join(', ')}${more}. Give the whole name, or the id in brackets`,

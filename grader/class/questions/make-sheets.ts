@@ -8,7 +8,6 @@ import type { QuestionLab, QuestionSheet, SheetOrder } from '../../grade/questio
 import { Session } from '../../grade/session.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { SandboxLevel } from '../../sandbox/launch/level.ts';
-import { blameMachine } from '../../sandbox/launch/machine-fault.ts';
 import { type ResultsDirectory, submissionFolder } from '../directory.ts';
 import type { Examinee } from './examinees.ts';
 
@@ -16,6 +15,8 @@ export interface SheetSettings extends Required<Pick<SheetOrder, 'givenLines'>> 
   readonly results: ResultsDirectory;
   readonly lab: Lab & { readonly id: QuestionLab };
   readonly salt: string;
+  /** From 1. A student's later attempts avoid their earlier questions. */
+  readonly attempt: number;
   readonly programs: Programs;
   readonly sandbox: SandboxLevel;
   /** The number of submissions that run at the same time. */
@@ -27,6 +28,8 @@ export interface SheetSettings extends Required<Pick<SheetOrder, 'givenLines'>> 
 export interface StudentSheet {
   readonly examinee: Examinee;
   readonly sheet: QuestionSheet;
+  /** True if the sheet is empty after an error of the kit or the machine. */
+  readonly isFault: boolean;
 }
 
 /** Returns the sheets in the order of the students. */
@@ -39,12 +42,18 @@ export async function makeSheets(
   let done = 0;
   const all = await queue.all(groups, async ([submission, partners]) => {
     const count = Math.max(...partners.map(({ position }) => position)) + 1;
-    const sheets = await sheetsOf(submission, count, settings).catch(blameMachine);
+    let isFault = false;
+    // One submission can fail by itself, such as the only one in Go on a machine without Go.
+    const sheets = await sheetsOf(submission, count, settings).catch((error: unknown) => {
+      isFault = true;
+      const cause = error instanceof Error ? error.message : `${error}`;
+      return emptySheets(count, `There are no questions, because the kit has failed: ${cause}`);
+    });
     done += partners.length;
     settings.onProgress(done);
     return partners.flatMap((examinee) => {
       const sheet = sheets[examinee.position];
-      return sheet === undefined ? [] : [{ examinee, sheet }];
+      return sheet === undefined ? [] : [{ examinee, sheet, isFault }];
     });
   });
   return all.flat();
@@ -57,12 +66,10 @@ export async function makeSheets(
 async function sheetsOf(
   submission: string,
   count: number,
-  { results, lab, salt, programs, sandbox, givenLines }: SheetSettings,
+  { results, lab, salt, attempt, programs, sandbox, givenLines }: SheetSettings,
 ): Promise<readonly QuestionSheet[]> {
-  if (!results.hasCode(submission)) {
-    const shortfall = fitted(await describeMissingCode(results, submission));
-    return Array.from({ length: count }, () => ({ questions: [], shortfall }));
-  }
+  if (!results.hasCode(submission))
+    return emptySheets(count, await describeMissingCode(results, submission));
   const folder = join(submissionFolder(results.path, submission), 'code');
   const seedChoice = { firstSeed: 1 };
   const session = await Session.open({
@@ -74,18 +81,27 @@ async function sheetsOf(
     jobs: 1,
   });
   try {
-    const sheets: QuestionSheet[] = [];
-    for (let position = 0; position < count; position++) {
-      const asked = sheets.flatMap(({ questions }) => questions);
-      const seed = seedFor(salt, `${submission}/${position}`);
-      sheets.push(
-        await session.questions({ lab: lab.id, reader: 'tutor', seed, asked, givenLines }),
-      );
+    const attempts: QuestionSheet[][] = [];
+    while (attempts.length < attempt) {
+      const sheets: QuestionSheet[] = [];
+      for (let position = 0; position < count; position++) {
+        const earlier = attempts.flatMap((one) => one[position] ?? []);
+        const asked = [...earlier, ...sheets].flatMap(({ questions }) => questions);
+        const seed = seedFor(salt, `${submission}/${position}/${attempts.length}`);
+        sheets.push(
+          await session.questions({ lab: lab.id, reader: 'tutor', seed, asked, givenLines }),
+        );
+      }
+      attempts.push(sheets);
     }
-    return sheets;
+    return attempts.at(-1) ?? [];
   } finally {
     await session.close();
   }
+}
+
+function emptySheets(count: number, cause: string): readonly QuestionSheet[] {
+  return Array.from({ length: count }, () => ({ questions: [], shortfall: fitted(cause) }));
 }
 
 async function describeMissingCode(results: ResultsDirectory, submission: string): Promise<string> {

@@ -1,6 +1,6 @@
 /** `raft-lab class questions`: writes questions on each student's own Raft, for a short talk. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { classSandboxOption, jobsOption, saltOption } from '../common/options.ts';
+import { classSandboxOption, jobsOption, saltOption, upTo } from '../common/options.ts';
 import { baseOption } from '../kit/solution.ts';
 
 export function addQuestions(group: CommandUnknownOpts): void {
@@ -12,7 +12,8 @@ export function addQuestions(group: CommandUnknownOpts): void {
     .option('--student <name>', 'only this student: a name, login, email address or id')
     .option('--out <folder>', 'new folder for the pages (default: questions-<lab>)')
     .addOption(baseOption('released solutions, whose lines get no questions (default: as graded)'))
-    .addOption(saltOption("secret word that selects the questions (default: the grading's)"))
+    .option('--attempt <number>', "from 2: without the student's earlier questions", upTo(5))
+    .addOption(saltOption('the secret word of the grading, if you chose one'))
     .addOption(classSandboxOption('that of the grading'))
     .addOption(jobsOption())
     .addHelpText(
@@ -21,7 +22,7 @@ export function addQuestions(group: CommandUnknownOpts): void {
 Examples:
   npx raft-lab class questions results-2B
   npx raft-lab class questions results-2B --student ada
-  npx raft-lab class questions results-2B --student ada --salt second-try
+  npx raft-lab class questions results-2B --student ada --attempt 2
 
 It grades nothing. Each page has four questions for five minutes, and then their
 key. Print all.html on one side of the paper. docs/teachers/course.md says more.`,

@@ -43,7 +43,7 @@ export async function practise(id: string | undefined, flags: PracticeFlags): Pr
   if (questions.length === 0) return false;
   print(['They give no points. Keep your code open, and answer without running it.']);
   await askInTurn(questions, columns);
-  print(['', 'That was the last question. The same command asks new ones.']);
+  print(['', 'That was the last question. The same command draws four again.']);
   return true;
 }
 

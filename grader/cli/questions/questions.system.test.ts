@@ -1,8 +1,9 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { Session } from '../../grade/session.ts';
 import { undergraduateRaft } from '../../mutants/undergraduate.test-helper.ts';
 import { contentOf } from '../../testing/releases/releases.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
@@ -12,6 +13,7 @@ const term = temporaryFolder();
 const at = (path: string): string => join(term, path);
 const textOf = (path: string): string => readFileSync(at(path), 'utf8');
 const raft = await undergraduateRaft();
+const openSession = Session.open.bind(Session);
 
 describe('class questions', () => {
   const ask = (...options: string[]) => raftLab('class', 'questions', at('results'), ...options);
@@ -68,6 +70,24 @@ describe('class questions', () => {
     expect(textOf('questions-2A-bob-marsh/bob-marsh.html')).toBe(
       textOf('questions-2A/bob-marsh.html'),
     );
+  });
+
+  it('gives a second attempt other topics', async () => {
+    await ask('--student', 'ada', '--attempt', '2', '--out', at('again'));
+    const first = new Set(topicsIn('questions-2A/ada-quill.html'));
+    const second = new Set(topicsIn('again/ada-quill.html'));
+    expect([second.size, [...second.intersection(first)]]).toEqual([4, []]);
+  });
+
+  it('goes on after an error with one submission', async () => {
+    const open = vi.spyOn(Session, 'open');
+    open.mockImplementation(async (settings) => {
+      if (settings.folder.includes('eve')) throw new Error('Go is not installed');
+      return openSession(settings);
+    });
+    const { code, text } = await ask('--out', at('partly')).finally(() => open.mockRestore());
+    expect([code, text]).toEqual([1, expect.stringMatching(/Eve Stone: .* Go is not installed/)]);
+    expect(textOf('partly/ada-quill.html')).toBe(textOf('questions-2A/ada-quill.html'));
   });
 
   it('asks nothing about the lines of a released solution', async () => {

@@ -28,6 +28,7 @@ interface QuestionFlags {
   readonly out?: string;
   readonly base?: readonly string[];
   readonly salt?: string;
+  readonly attempt?: number;
   readonly sandbox?: SandboxLevel;
   readonly jobs?: number;
 }
@@ -50,7 +51,8 @@ export async function writeQuestions(path: string, flags: QuestionFlags): Promis
   const settings: SheetSettings = {
     results,
     lab,
-    salt: flags.salt ?? saltOf(results),
+    salt: saltOf(results, flags),
+    attempt: flags.attempt ?? 1,
     givenLines: await readGivenLines([inKit('skeleton'), inKit('skeleton/go'), ...base]),
     sandbox: await workingLevel(flags.sandbox ?? results.manifest.sandbox),
     programs: await buildPrograms(),
@@ -70,6 +72,7 @@ export async function writeQuestions(path: string, flags: QuestionFlags): Promis
   print([
     `Wrote questions on lab ${lab.id} for ${asked.length} of ${counted(sheets.length, 'student')}. See ${page}.`,
   ]);
+  if (sheets.some(({ isFault }) => isFault)) process.exitCode = 1;
 }
 
 function chooseLab({ path, manifest }: ResultsDirectory, named?: string): SheetSettings['lab'] {
@@ -85,8 +88,8 @@ function chooseLab({ path, manifest }: ResultsDirectory, named?: string): SheetS
 }
 
 /** The salt of the grading. After a grading with public seeds, the questions still need a secret. */
-function saltOf(results: ResultsDirectory): string {
-  return storedSeeds({}, undefined, results).salt ?? saltOfTerm(join(results.path, '..'));
+function saltOf(results: ResultsDirectory, flags: Pick<QuestionFlags, 'salt'>): string {
+  return storedSeeds(flags, undefined, results).salt ?? saltOfTerm(join(results.path, '..'));
 }
 
 /** `questions-2B`, or else `questions-2B-2`. */

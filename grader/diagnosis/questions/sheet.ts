@@ -165,7 +165,7 @@ function describeShortfall(
   if (questions.length === 0) gap = 'This Raft gives no questions';
   else if (!isOnLab) gap = `This Raft gives questions only on the labs before ${lab}`;
   if (failure === null && asked.length > 0)
-    return `${gap}, because the partners have got the others.`;
+    return `${gap}, because a partner or an earlier attempt has got the others.`;
   return fitted(`${gap}, because ${describeCause(failure)}`);
 }
 

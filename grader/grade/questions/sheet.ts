@@ -22,7 +22,7 @@ export interface SheetOrder {
   readonly seed: number;
   /** The questions for a student's practice never have the numbers of those for a tutor. */
   readonly reader: 'tutor' | 'student';
-  /** The questions of the student's partners. None is asked again, and their topics only if there are no others. */
+  /** The questions of partners, and of earlier attempts. None is asked again, and their topics only if there are no others. */
   readonly asked?: readonly CodeQuestion[];
   /** The lines that the student got from the course, by their files. See {@link bareLine}. */
   readonly givenLines?: Readonly<Record<string, readonly string[]>>;

@@ -63,7 +63,6 @@ type SpotOrder = Pick<SheetOrder, 'seed' | 'reader' | 'asked'>;
 
 /** A tutor can follow this many lines of a key while the student talks. */
 const DECIDING_MAX = 3;
-const CONDITIONS_MAX = 12;
 /** The number of terms from which a sheet chooses. */
 const TERM_CHOICES = 3;
 
@@ -211,20 +210,13 @@ function showDeciding({ edit, otherAnswer }: DecidingEdit): readonly SheetPart[]
 
 function showConditions(conditions: readonly RanCondition[]): readonly SheetPart[] {
   if (conditions.length === 0) return [];
-  const shown = conditions.slice(0, CONDITIONS_MAX);
-  const more = conditions.length - shown.length;
-  const rest = more > 0 ? `, and ${more} more` : '';
-  const byFile = [...Map.groupBy(shown, ({ file }) => file)];
-  return [
-    { kind: 'text', text: `These conditions ran in this step${rest}:` },
-    ...byFile.map(
-      ([file, lines]): SheetPart => ({
-        kind: 'code',
-        place: file,
-        lines: lines
-          .map(({ number, text, change }) => ({ number, text, change }))
-          .sort((a, b) => a.number - b.number),
-      }),
-    ),
-  ];
+  const parts: SheetPart[] = [{ kind: 'text', text: 'These conditions ran in this step:' }];
+  for (const [place, ofFile] of Map.groupBy(conditions, ({ file }) => file)) {
+    const lines = ofFile
+      .map(({ number, text, change }) => ({ number, text, change }))
+      .sort((a, b) => a.number - b.number);
+    for (let at = 0; at < lines.length; at += SHEET_MAX.rows)
+      parts.push({ kind: 'code', place, lines: lines.slice(at, at + SHEET_MAX.rows) });
+  }
+  return parts;
 }
