@@ -71,6 +71,7 @@ describe('a lab', () => {
         Lab 2B, Log replication: npx raft-lab lab 2B --watch
         More seeds, as a grading may use: npx raft-lab lab 2A --watch
         A longer search for bugs: npx raft-lab search skeleton --lab 2A
+        Questions on your code: npx raft-lab lab 2A --questions
       "
     `);
   });

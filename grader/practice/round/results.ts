@@ -6,6 +6,7 @@
 import { labs as allLabs } from '../../../labs/index.ts';
 import { plainly } from '../../base/text/visible.ts';
 import { counted } from '../../base/text/words.ts';
+import { hasQuestions } from '../../grade/questions/sheet.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import { applyBasis } from '../../run/basis.ts';
 import { hasFeature, isRaftLab, kindOf, type Lab, supports } from '../../run/lab.ts';
@@ -341,6 +342,8 @@ function nextCommands(
     lines.push(`On your own Raft: npx raft-lab lab ${newest.id} --raft own${option}`);
   if (hasFeature(newest, 'crashes') || supports(newest, 'cluster'))
     lines.push(`Real servers: npx raft-lab cluster${argument}`);
+  if (hasQuestions(newest.id))
+    lines.push(`Questions on your code: npx raft-lab lab ${newest.id} --questions${option}`);
   return lines;
 }
 
