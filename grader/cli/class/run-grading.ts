@@ -63,6 +63,7 @@ async function completed(
     ...choice,
     course: course?.course.file,
     termFolder: termOf(choice, course),
+    dates: course?.course,
     courseFile: courseFileFrom(choice.out, course),
     programs: await buildPrograms(),
     kit: await thisKit(),
