@@ -78,7 +78,8 @@ export async function checkClass(check: ClassCheck): Promise<number> {
     }
     const { unreadable, lines } = unreadableSummary(all);
     const losses = [...brokenLines(all, check.labs ?? []), ...lostLabLines(all)];
-    for (const line of ['', ...lines, ...losses, ...remarks]) {
+    const history = submissions.some(({ clone }) => clone !== undefined) ? [ONLY_CHECKOUT] : [];
+    for (const line of ['', ...lines, ...losses, ...history, ...remarks]) {
       check.print(plainly(line));
     }
     check.print(`Ready to grade: ${ready.length} of ${all.length}.`);
@@ -87,6 +88,9 @@ export async function checkClass(check: ClassCheck): Promise<number> {
     close();
   }
 }
+
+const ONLY_CHECKOUT =
+  'Of a repository, only the files that are checked out were checked. The grading can take an earlier commit.';
 
 interface CheckedSubmission {
   readonly id: string;

@@ -17,6 +17,9 @@ import { InstallationError } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
 import { MachineError } from '../sandbox/launch/machine-fault.ts';
 import { ClassError } from './class-error.ts';
+import type { ClassOpening } from './commits/grade-repository.ts';
+import { commitLines } from './commits/remarks.ts';
+import { type Schedule, type ScheduleSettings, scheduleOf } from './commits/schedule.ts';
 import { ResultsDirectory } from './directory.ts';
 import { EARLIER_FILE, rememberEarlierClasses } from './earlier-classes.ts';
 import { owning } from './folder-lock.ts';
@@ -26,7 +29,7 @@ import { type CohortSettings, findGradedCohort } from './graded-cohort.ts';
 import { isMachineFault, MAIN_PATHS } from './intake/code-files.ts';
 import type { Cohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
-import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.ts';
+import { NOTHING, type OpeningOptions } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
 import { differences, type Manifest, manifestOf, otherKitOf, regradeOf } from './manifest.ts';
 import {
@@ -35,7 +38,7 @@ import {
   rememberedFolders,
   rememberFolders,
 } from './remembered-folders.ts';
-import { type EarlierGrading, isUnchanged, reuseGrades } from './reuse.ts';
+import { type EarlierGrading, hasStoredCode, isUnchanged, reuseGrades } from './reuse.ts';
 import { classHash, type Shard, shardOf } from './shard.ts';
 import { skeletonRuns } from './similar/fingerprints.ts';
 import { writeSummaries } from './summaries.ts';
@@ -43,7 +46,7 @@ import { linksOf } from './term.ts';
 import { asUngraded, writeUngraded } from './ungraded.ts';
 import { unloadedLines, unreadableSummary } from './unreadable-summary.ts';
 
-export interface ClassGrading extends GradingSettings, CohortSettings {
+export interface ClassGrading extends GradingSettings, CohortSettings, ScheduleSettings {
   /** The part of the class to grade, or `null` for the whole class. */
   readonly shard: Shard | null;
   readonly kit: Kit;
@@ -111,7 +114,8 @@ export async function outcomeIfUnchanged(grading: PlannedGrading): Promise<Class
   const found = await findGradedCohort(grading, opener);
   try {
     if (!(await keepsSettings(grading, earlier))) return null;
-    if (!(await isUnchanged(earlier, found.submissions, opener))) return null;
+    const schedule = scheduleOf(grading, found.submissions);
+    if (!(await isUnchanged(earlier, found.submissions, { opener, schedule }))) return null;
     const ungraded = { faults: [], postponed: [], absent: [] };
     const summary = await summaryOf(earlier.from, found);
     return { graded: 0, before: found.submissions.length, ...ungraded, ...summary };
@@ -147,7 +151,11 @@ async function summaryOf(
 ): Promise<Pick<ClassOutcome, 'unreadable' | 'remarks' | 'isPartial'>> {
   const all = await directory.readAll();
   const { unreadable, lines } = unreadableSummary(all);
-  return { unreadable, remarks: [...lines, ...unloadedLines(all), ...remarks], isPartial };
+  return {
+    unreadable,
+    remarks: [...lines, ...unloadedLines(all), ...commitLines(all), ...remarks],
+    isPartial,
+  };
 }
 
 const OF_OTHER_KIT =
@@ -187,10 +195,11 @@ async function gradeCohort(
   // Finds the submissions that have no grade in this folder yet.
   const done = new Set(await directory.ids());
   const opener: OpeningOptions = { ...grading, skeleton: known.files };
+  const schedule = scheduleOf(grading, found.submissions);
   await refuseChanged(
     directory,
     submissions.filter(({ id, isEarlier }) => done.has(id) && !isEarlier),
-    opener,
+    { opener, schedule },
   );
   const ungraded = submissions.filter(({ id }) => !done.has(id));
   // Prepares for an interruption: records who still waits, and removes grades.csv, which marks a finished grading.
@@ -210,7 +219,7 @@ async function gradeCohort(
   const waiting =
     earlier === null || difference !== null
       ? gradable
-      : await reuseGrades(earlier, directory, gradable, opener);
+      : await reuseGrades(earlier, directory, gradable, { opener, schedule });
   const reused = gradable.length - waiting.length;
   if (reused > 0) {
     const advice = otherKitOf(directory.manifest) === null ? '' : ` ${OF_OTHER_KIT}`;
@@ -218,7 +227,12 @@ async function gradeCohort(
   }
 
   // Grades the rest, and records who is still without a grade.
-  const { faults, postponed } = await gradeAll(grading, directory, { waiting, total, known });
+  const { faults, postponed } = await gradeAll(grading, directory, {
+    waiting,
+    total,
+    known,
+    schedule,
+  });
   await writeSummaries(directory, grading);
   const absent = ungraded.filter(({ isUngraded }) => isUngraded).map(({ id }) => id);
   const left = new Set([...faults, ...postponed, ...absent]);
@@ -289,12 +303,11 @@ async function removeAbsent(
 async function refuseChanged(
   directory: ResultsDirectory,
   submissions: readonly ClassSubmission[],
-  opener: OpeningOptions,
+  opening: ClassOpening,
 ): Promise<void> {
   const changed: string[] = [];
   for (const submission of submissions) {
-    const { hash } = await directory.read(submission.id);
-    if (hash !== (await hashOf(submission, opener))) changed.push(submission.id);
+    if (!(await hasStoredCode(directory, submission, opening))) changed.push(submission.id);
   }
   if (changed.length === 0) return;
   throw new ClassError(
@@ -310,10 +323,11 @@ async function gradeAll(
     readonly waiting: readonly ClassSubmission[];
     readonly total: number;
     readonly known: KnownCode;
+    readonly schedule: Schedule;
   },
 ): Promise<Pick<ClassOutcome, 'faults' | 'postponed'>> {
   const { now, print } = grading;
-  const { known } = work;
+  const { known, schedule } = work;
   const size = Math.max(1, Math.min(grading.jobs, work.waiting.length));
   // `size` submissions are graded at a time. If there are more processes than that, each submission gets several.
   const jobs = Math.max(1, Math.floor(grading.jobs / size));
@@ -325,7 +339,7 @@ async function gradeAll(
   const gradeNext = async (submission: ClassSubmission): Promise<void> => {
     const { id } = submission;
     const started = now();
-    const grade = gradeOne(grading, directory, { submission, jobs, known });
+    const grade = gradeOne(grading, directory, { submission, schedule, jobs, known });
     const text = await grade.catch((error: unknown) => {
       if (error instanceof MachineError) {
         postponed.push(id);

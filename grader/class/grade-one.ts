@@ -12,6 +12,9 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { contractFolder } from '../sandbox/compile/resolve.ts';
 import type { SandboxLevel } from '../sandbox/launch/level.ts';
 import { blameMachine } from '../sandbox/launch/machine-fault.ts';
+import { commitFacts, commitNotes, gradeRepository } from './commits/grade-repository.ts';
+import { type History, shortId } from './commits/history.ts';
+import type { Schedule } from './commits/schedule.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import {
   attemptFolder,
@@ -33,7 +36,7 @@ import {
   withOpen,
 } from './intake/open-submission.ts';
 import { TAKE_FINGERPRINTS } from './intake/reader-tasks.ts';
-import type { Attempt, ClassSubmission } from './intake/submissions.ts';
+import { type Attempt, type ClassSubmission, isRepository } from './intake/submissions.ts';
 import type { RecordFields, SubmissionRecord } from './record.ts';
 import { percentShared } from './similar/similar.ts';
 import { readFingerprints } from './similar/syntax-file.ts';
@@ -62,22 +65,62 @@ export interface KnownCode {
   readonly reference: ReadonlySet<string>;
 }
 
+interface SubmissionTask {
+  readonly submission: ClassSubmission;
+  readonly schedule: Schedule;
+  readonly jobs: number;
+  readonly known: KnownCode;
+}
+
+/** The graded attempts of a submission, the oldest first. */
+interface GradedAttempts {
+  readonly graded: readonly GradedAttempt[];
+  readonly best: GradedAttempt;
+  readonly history?: History | undefined;
+}
+
 /**
  * Grades and stores one submission, and returns one line about the result.
  *
- * If there are several attempts, each is graded. The one with the most points is stored as the submission's grade, and
- * in a tie the later one. The others go into `attempts/`, because the gradebook chooses again after late penalties.
+ * If several attempts or commits are graded, the best one is stored as the submission's grade. The others go into
+ * `attempts/`, because the gradebook chooses again after late penalties.
  */
 export async function gradeOne(
   settings: GradingSettings,
   directory: ResultsDirectory,
-  task: {
-    readonly submission: ClassSubmission;
-    readonly jobs: number;
-    readonly known: KnownCode;
-  },
+  task: SubmissionTask,
 ): Promise<string> {
-  const { submission, jobs, known } = task;
+  const { submission } = task;
+  const { id } = submission;
+  const gradeAll = isRepository(submission) ? gradeCommits : gradeUploads;
+  const { graded, best, history } = await gradeAll(settings, task).catch(blameMachine);
+  const hash = graded.map((attempt) => attempt.hash).join('-');
+  const hasSeveral = graded.length > 1;
+  // Each attempt gets a submission.json. Only that of the best one has the owners, and the hash of all attempts.
+  const files = graded.flatMap((attempt, at) => {
+    const { grade, failures, files: attemptFiles, ...facts } = attempt;
+    const isBest = attempt === best;
+    const record = {
+      ...facts,
+      ...(isBest && { hash, history, ...ownersOf(submission) }),
+      ...(hasSeveral && { attempt: at + 1, attempts: graded.length }),
+    };
+    const all = new Map([['submission.json', recordText(id, record)], ...attemptFiles]);
+    const subfolder = isBest ? '' : attemptFolder(at + 1);
+    return [...all, ...feedbackFiles(grade, failures, subfolder)].map(
+      ([name, content]) => [posix.join(subfolder, name), content] as const,
+    );
+  });
+  await directory.store(id, new Map(files));
+  const commit = best.commit === undefined ? '' : ` with commit ${shortId({ id: best.commit })}`;
+  return summary(best.grade, commit);
+}
+
+/** Grades each attempt. The one with the most points is the best, and in a tie the later one. */
+async function gradeUploads(
+  settings: GradingSettings,
+  { submission, jobs, known }: SubmissionTask,
+): Promise<GradedAttempts> {
   const { id, attempts } = submission;
   const opener: OpeningOptions = { ...settings, skeleton: known.files };
   const graded: GradedAttempt[] = [];
@@ -93,30 +136,36 @@ export async function gradeOne(
         ...(isSkipped && { hasSkippedUpload: true }),
       };
     };
-    graded.push(await withOpen(attempt, opener, grade).catch(blameMachine));
+    graded.push(await withOpen(attempt, opener, grade));
   }
   const best = graded.reduce((first, other) =>
     other.grade.earned >= first.grade.earned ? other : first,
   );
-  const hash = graded.map((attempt) => attempt.hash).join('-');
-  const hasSeveral = graded.length > 1;
-  // Each attempt gets a submission.json. Only that of the best one has the owners, and the hash of all attempts.
-  const files = graded.flatMap((attempt, at) => {
-    const { grade, failures, files: attemptFiles, ...facts } = attempt;
-    const isBest = attempt === best;
-    const record = {
-      ...facts,
-      ...(isBest && { hash, ...ownersOf(submission) }),
-      ...(hasSeveral && { attempt: at + 1, attempts: graded.length }),
+  return { graded, best };
+}
+
+/** Grades the commits that can count. If none can be read, it grades the files of the folder. */
+async function gradeCommits(
+  settings: GradingSettings,
+  task: SubmissionTask,
+): Promise<GradedAttempts> {
+  const { submission, schedule, jobs, known } = task;
+  const opener: OpeningOptions = { ...settings, skeleton: known.files };
+  const found = await gradeRepository(submission, { schedule, opener }, (open) =>
+    gradeAttempt(settings, { id: submission.id, open, jobs, known }),
+  );
+  const graded = found.commits.map(({ graded: attempt, ...selected }): GradedAttempt => {
+    const { reports, recordings } = attempt.failures;
+    const notes = [...commitNotes(selected), ...reports.notes];
+    return {
+      ...attempt,
+      ...commitFacts(submission, selected),
+      failures: { reports: { ...reports, notes }, recordings },
     };
-    const all = new Map([['submission.json', recordText(id, record)], ...attemptFiles]);
-    const subfolder = isBest ? '' : attemptFolder(at + 1);
-    return [...all, ...feedbackFiles(grade, failures, subfolder)].map(
-      ([name, content]) => [posix.join(subfolder, name), content] as const,
-    );
   });
-  await directory.store(id, new Map(files));
-  return summary(best.grade);
+  const best = graded.find(({ commit }) => commit === found.best?.commit.id);
+  const attempts = best === undefined ? await gradeUploads(settings, task) : { graded, best };
+  return { ...attempts, history: found.history ?? undefined };
 }
 
 /** The fields of a record that say whose submission it is. Each is named, so that it replaces a stored one. */
@@ -205,8 +254,8 @@ function fingerprintsIn(
   });
 }
 
-function summary(grade: Grade): string {
-  const points = `${grade.earned} of ${grade.points} points`;
+function summary(grade: Grade, commit: string): string {
+  const points = `${grade.earned} of ${grade.points} points${commit}`;
   const [problem] = unplayable(grade)?.split('\n') ?? [];
   if (problem !== undefined) return `${points}; cannot be graded: ${problem}`;
   return isCutShort(grade) ? `${points}; ${CUT_SHORT}` : points;

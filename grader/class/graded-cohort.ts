@@ -2,9 +2,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { blameMachine } from '../sandbox/launch/machine-fault.ts';
+import { ClassError } from './class-error.ts';
 import { ResultsDirectory } from './directory.ts';
 import { type ClassSource, type Cohort, findCohort, refuseUnmatched } from './intake/cohort.ts';
 import type { OpeningOptions } from './intake/open-submission.ts';
+import type { ClassSubmission } from './intake/submissions.ts';
+import { shownName } from './intake/unreadable.ts';
 import { recordedRows, submissionsOf } from './regrade.ts';
 import type { EarlierGrading } from './reuse.ts';
 import { UNGRADED, ungradedWork } from './ungraded.ts';
@@ -48,11 +51,31 @@ export async function findGradedCohort(
     for (const other of otherAssignments) await refuseGradedElsewhere(download, other, opener);
     if (earlier?.isSameAssignment) await refuseUnrelated(download, earlier.from);
     const declared = withDeclared(found.submissions, settings);
-    const outdated = from === undefined ? [] : await findOutdated(declared, from, opener);
+    refuseRepairedCopy(declared);
+    const uploads = declared.filter(canBeOutdated);
+    const outdated = from === undefined ? [] : await findOutdated(uploads, from, opener);
     const cohort = outdated.length === 0 ? found : found.without(outdated);
     return { ...cohort, submissions: withDeclared(cohort.submissions, settings) };
   } catch (error) {
     found.close();
     throw error;
   }
+}
+
+/** The commits of a clone have their own order. Only a repair that belongs to no commit can replace all of them. */
+function canBeOutdated({ clone, records = [] }: ClassSubmission): boolean {
+  const record = records.at(-1);
+  return clone === undefined || (record?.isRepaired === true && record.commit === undefined);
+}
+
+/** Refuses `--repaired` for a copy of a repository's files, because nothing says which commit they replace. */
+function refuseRepairedCopy(submissions: readonly ClassSubmission[]): void {
+  const copy = submissions.find(
+    ({ isRepair, clone, records = [] }) =>
+      isRepair && clone === undefined && records.at(-1)?.commit !== undefined,
+  );
+  if (copy === undefined) return;
+  throw new ClassError(
+    `--repaired: ${shownName(copy.id)} is a repository. In its clone, check out the commit to repair, and change the files without committing them. Then grade the download again, without --repaired`,
+  );
 }

@@ -1,5 +1,6 @@
 /** The schema of `submission.json`. `record.ts` and `uploads/uploads.ts` say what its fields mean. */
 import * as v from 'valibot';
+import { GAPS, OUTCOMES } from './commits/history.ts';
 import { COUNT, MATCH, PERSON } from './stored-shapes.ts';
 
 const optional = v.exactOptional;
@@ -25,6 +26,26 @@ const CONTEST = v.object({
   upload: text,
 });
 
+const commitTime = v.pipe(text, v.isoTimestamp());
+
+const COMMITS = v.array(
+  v.object({
+    id: text,
+    time: commitTime,
+    lackedAt: optional(commitTime),
+    ancestorTime: optional(commitTime),
+    code: optional(text),
+    outcome: optional(v.picklist(OUTCOMES)),
+    original: optional(text),
+  }),
+);
+
+const HISTORY = v.object({
+  branch: COMMITS,
+  removed: v.array(COMMITS),
+  gap: optional(v.picklist(GAPS)),
+});
+
 export const RECORD_SHAPE = v.object({
   version: COUNT,
   hash: text,
@@ -39,6 +60,8 @@ export const RECORD_SHAPE = v.object({
   hasUnknownMembers: mark,
   attempt: optional(COUNT),
   attempts: optional(COUNT),
+  commit: optional(text),
+  history: optional(HISTORY),
   canvasFile: optional(text),
   hasLostAttempts: mark,
   coversAllFiles: mark,

@@ -1,4 +1,5 @@
 /** The record of a graded submission: who handed it in, when, and what the grading could not decide. */
+import type { History } from './commits/history.ts';
 import type { Person } from './formats/person.ts';
 import type { UploadFacts } from './uploads/uploads.ts';
 
@@ -27,6 +28,10 @@ export interface SubmissionRecord extends UploadFacts {
   /** If several attempts were graded: the number of this one, from 1, and their count. */
   readonly attempt?: number;
   readonly attempts?: number;
+  /** The id of the graded commit, if the submission is a repository. `submitted` is its date. */
+  readonly commit?: string;
+  /** The commits of the repository. Among several attempts, only the best one has them. */
+  readonly history?: History;
   /** The name of one of its files in Canvas's download. Feedback returns under this name. */
   readonly canvasFile?: string | undefined;
   /** Set if several attempts were graded, but only the grade of the best one was kept. */

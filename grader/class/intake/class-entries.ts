@@ -10,6 +10,8 @@ import { UnreadableError } from './unreadable.ts';
 export interface ClassEntry {
   readonly name: string;
   readonly isFolder: boolean;
+  /** The path of a folder on the disk; absent for a file, and for everything in an archive. */
+  readonly path?: string;
   /** True if the name may be garbled, see `HandedInFile`. */
   readonly isNameGuessed?: boolean;
   /** Lists the files of a folder, or the file itself. */
@@ -39,6 +41,7 @@ function folderOnDisk(path: string): ClassEntry {
   return {
     name: basename(path),
     isFolder: true,
+    path,
     files: () => filesInFolder(path),
     open: async () => {
       const entries: ClassEntry[] = [];

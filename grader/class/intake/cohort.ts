@@ -24,7 +24,13 @@ import {
 } from './list-match.ts';
 import { moodleGroupOf } from './moodle-groups.ts';
 import { isSamePerson, keysOf } from './people.ts';
-import type { Attempt, ClassSubmission, HandedInClass } from './submissions.ts';
+import { withListedOwners } from './repository-owners.ts';
+import {
+  type Attempt,
+  type ClassSubmission,
+  type HandedInClass,
+  isRepository,
+} from './submissions.ts';
 import { shownName } from './unreadable.ts';
 
 /** The location of a class, and the settings for finding its submissions. */
@@ -33,6 +39,8 @@ export interface ClassSource {
   readonly folder: string;
   /** The class list, or `null`. */
   readonly list: readonly Person[] | null;
+  /** The staff on that list. Their repositories are no submissions. */
+  readonly staff?: readonly Person[] | undefined;
   /** The times and due dates on that list, if it has any. */
   readonly rows?: readonly ListedFacts[] | undefined;
   /** True if the groups of the list hand in together, whatever the names of the uploads suggest. */
@@ -132,9 +140,8 @@ function cohortOf(
   const { list, hasTeams = false } = source;
   const { begun, isWholeClass, outdated } = earlier;
   const outdatedIds = new Set(outdated.map(({ id }) => id));
-  const found = handedIn.submissions
-    .filter(({ id }) => !outdatedIds.has(id))
-    .map((one) => withListedLogin(one, list ?? []));
+  const uploads = handedIn.submissions.filter(({ id }) => !outdatedIds.has(id));
+  const { found, ofStaff } = withListedOwners(uploads, list ?? [], source.staff ?? []);
   const staying = outdated.flatMap((one) => gradedInsteadOf(one, earlier.submissions));
   // Maps the ids of the new submissions to them, including the ids that an earlier release gave them.
   const current = new Map(
@@ -167,7 +174,9 @@ function cohortOf(
       attempts.flatMap(({ record }) => record ?? []),
     );
     const rows = rowsOf(one);
-    const counting = withCountingAttempts(one, isWholeClass ? [] : replaced, source.attempt);
+    const counting = isRepository(one)
+      ? { ...one, storedAttempts: replaced.at(-1)?.attempts ?? [] }
+      : withCountingAttempts(one, isWholeClass ? [] : replaced, source.attempt);
     return {
       ...counting,
       ...(rows.length > 0 && { rows }),
@@ -182,17 +191,14 @@ function cohortOf(
     earlier.submissions.length > 0 || submissions.every((one) => !moodleGroupOf(one));
   const remarks = [
     ...layoutRemarks(handedIn),
+    ...remark('Not graded, because the class list calls them staff', ofStaff),
     ...remark('Kept from the earlier grading; --whole-class drops them', keptIds),
     ...remark(
       'The download has an upload that a newer one or a repair has replaced, so the graded code stays',
       [...outdatedIds],
     ),
     ...(source.rows !== undefined && !isLinked ? [UNLINKED] : []),
-    ...(source.rows !== undefined && !hasOwnRows
-      ? [
-          'The class list is the worksheet of another assignment, so its times and extensions do not count.',
-        ]
-      : []),
+    ...(source.rows !== undefined && !hasOwnRows ? [OF_OTHER_ASSIGNMENT] : []),
     ...matchRemarks(matching, list, handedIn),
   ];
   const isPartial = lacksMost(submissions, keptIds) || outdated.some(isOlderUpload);
@@ -215,6 +221,9 @@ function isOlderUpload({ attempts, records = [] }: ClassSubmission): boolean {
     attempt !== undefined && record !== undefined && orderInExport(attempt, record) === 'older'
   );
 }
+
+const OF_OTHER_ASSIGNMENT =
+  'The class list is the worksheet of another assignment, so its times and extensions do not count.';
 
 const UNLINKED =
   'The folders of groups have no participant numbers, so nothing shows that the worksheet and the download are from the same assignment. Check that.';
@@ -273,25 +282,6 @@ function replacedFinder(
     const near = one.isEarlier ? [] : one.people.flatMap(lookUpKeys).flatMap(withKey);
     return [...new Set([...near.filter((old) => shareStudent(old, one)), ...succeededBy(one.id)])];
   };
-}
-
-/**
- * Corrects the login that was guessed from the name of a repository, with the help of the class list.
- *
- * The guess removes the start that all names share. For `lab-cs-ada` and `lab-cs-bob`, it gives `ada`, although the
- * login may be `cs-ada`. So the shortest listed login that ends the name, and covers the guess, replaces it.
- */
-function withListedLogin(submission: ClassSubmission, list: readonly Person[]): ClassSubmission {
-  const id = submission.id.toLowerCase();
-  const guess = submission.people[0]?.login?.toLowerCase();
-  if (guess === undefined || !id.endsWith(`-${guess}`)) return submission;
-  const [login] = list
-    .flatMap((person) => person.login?.toLowerCase() ?? [])
-    .filter((one) => one.length >= guess.length && id.endsWith(`-${one}`))
-    .sort((one, other) => one.length - other.length);
-  return login === undefined || login === guess
-    ? submission
-    : { ...submission, people: [{ login }] };
 }
 
 /** True if a student surely has a part in both submissions. */

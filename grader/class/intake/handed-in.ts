@@ -57,7 +57,7 @@ export function checkedFiles(files: Iterable<HandedInFile>): readonly HandedInFi
   return kept;
 }
 
-function tooManyFiles(): UnreadableError {
+export function tooManyFiles(): UnreadableError {
   const text = `the submission has more than ${FILES_MAX} files and folders`;
   return new UnreadableError('too many files', `${text}. Hand in only your Raft.`);
 }

@@ -25,7 +25,7 @@ import type { SandboxLevel } from '../../sandbox/launch/level.ts';
 import { skippedNote, UNTOUCHED } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { type OpenedFiles, problemOf, unopened } from './open-files.ts';
-import { OPEN, problemData, problemFrom } from './reader-tasks.ts';
+import { OPEN, OPEN_COMMIT, type OpenOutput, problemData, problemFrom } from './reader-tasks.ts';
 import type { Attempt, ClassSubmission } from './submissions.ts';
 import { UnreadableError } from './unreadable.ts';
 
@@ -71,8 +71,15 @@ export async function hashOf(
   return hashes.join('-');
 }
 
-/** An attempt, or just files. */
-type Openable = Pick<Attempt, 'files' | 'before'>;
+/** A commit in a `.git` folder that the reader may read. */
+interface CommitPlace {
+  readonly git: string;
+  readonly commit: string;
+  readonly before?: never;
+}
+
+/** An attempt, just files, or a commit. */
+export type Openable = Pick<Attempt, 'files' | 'before'> | CommitPlace;
 
 /**
  * Searches an attempt for a Raft. If it has none, searches the attempts before it. The files and the reader exist until
@@ -125,13 +132,18 @@ function lackOf({ problem, notes, code }: OpenedFiles): string | null {
   return notes.includes(UNTOUCHED) ? 'it is the unchanged skeleton.' : null;
 }
 
-/** Starts a reader in a new temporary folder. Both exist until `use` is done. */
+/**
+ * Starts a reader in a new temporary folder. Both exist until `use` is done.
+ *
+ * @param gitFolders - The histories that the reader may read too.
+ */
 export async function withDesk<T>(
   options: OpeningOptions,
   use: (desk: ReaderDesk) => Promise<T>,
+  gitFolders: readonly string[] = [],
 ): Promise<T> {
   const folder = temporaryFolder();
-  const reader = readerOf(folder, options);
+  const reader = readerOf(folder, options, gitFolders);
   try {
     return await use({ reader, folder });
   } finally {
@@ -152,7 +164,7 @@ function remove(folder: string): Promise<void> {
 
 /** Lets the reader find the work in an attempt, and writes the code that it returns into the folder `path`. */
 async function open(
-  attempt: Pick<Attempt, 'files'> | null,
+  attempt: Openable | null,
   options: Pick<OpenSubmission, 'path' | 'reader'> &
     Required<Pick<OpeningOptions, 'skeleton' | 'chosen' | 'labs'>>,
 ): Promise<OpenedFiles> {
@@ -160,16 +172,21 @@ async function open(
   const folder = dirname(to);
   try {
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
-    const all = await attempt.files();
-    const files = all.map(({ path, size }) => ({ path, size }));
     const parts = otherFilesOf(labs);
     const wanted = {
       hasRaft: parts.length === 0 || raftLabs(labs).length > 0,
       chosen,
       others: parts,
     };
-    const input = { files, folder, skeleton: [...skeleton], wanted };
-    const { problem, ...others } = await reader.do(OPEN, input, providerOf(all, folder));
+    const search = { skeleton: [...skeleton], wanted };
+    const searchFiles = (all: readonly HandedInFile[]): Promise<OpenOutput> => {
+      const files = all.map(({ path, size }) => ({ path, size }));
+      return reader.do(OPEN, { ...search, files, folder }, providerOf(all, folder));
+    };
+    const { problem, ...others } =
+      'files' in attempt
+        ? await searchFiles(await attempt.files())
+        : await reader.do(OPEN_COMMIT, { ...search, git: attempt.git, commit: attempt.commit });
     const code = new Map<string, Buffer>();
     for (const [name, content] of others.code) {
       const bytes = Buffer.from(content, 'base64');

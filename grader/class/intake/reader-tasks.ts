@@ -1,4 +1,4 @@
-/** The class-grading tasks for a reader (a sandboxed process): finding a Raft, and fingerprinting it. */
+/** The class-grading tasks for a reader (a sandboxed process): reading a history, finding a Raft, and fingerprinting it. */
 
 import * as v from 'valibot';
 import { fieldsOf, listOf, textUpTo } from '../../grade/message-schemas.ts';
@@ -10,6 +10,7 @@ import {
   SHORT_TEXT,
   type Task,
 } from '../../grade/reader-messages.ts';
+import type { DatedCommit } from '../commits/history.ts';
 import type { WantedWork } from './find-work.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 import { CODE_MAX } from './imported-files.ts';
@@ -31,7 +32,7 @@ export interface Problem extends ErrorData {
   readonly reason: string;
 }
 
-type OpenOutput = Pick<
+export type OpenOutput = Pick<
   OpenedFiles,
   'folder' | 'notes' | 'hasUnusedFiles' | 'hasSkippedUpload' | 'hash'
 > & {
@@ -56,6 +57,57 @@ export const OPEN: Task<OpenInput, OpenOutput> = {
     hash: SHORT_TEXT,
     code: v.array(codeFile),
     problem: v.nullable(fieldsOf({ ...ERROR_FIELDS, reason: SHORT_TEXT })),
+  }),
+};
+
+interface OpenCommitInput extends Pick<OpenInput, 'skeleton' | 'wanted'> {
+  /** The `.git` folder. */
+  readonly git: string;
+  readonly commit: string;
+}
+
+/** Like {@link OPEN}, for the files of a commit. */
+export const OPEN_COMMIT: Task<OpenCommitInput, OpenOutput> = {
+  name: 'open commit',
+  output: OPEN.output,
+};
+
+/** The `reason` of the problem with a commit whose files the clone lacks. */
+export const MISSING_OBJECTS = 'a damaged repository';
+
+export interface LogRequest {
+  /** The `.git` folder. */
+  readonly git: string;
+  /** The newest commit: that of the default branch, or the one that is checked out. */
+  readonly start: 'branch' | 'checkout';
+  readonly tags: readonly string[];
+}
+
+export interface GitLog {
+  /** The start and its first parents, newest first. */
+  readonly branch: readonly DatedCommit[];
+  /** The reason why `branch` ends before the first commit, see `Gap`. */
+  readonly gap: 'shallow' | 'damaged' | 'long' | null;
+  readonly checkedOut: DatedCommit | null;
+  /** The commits of those tags that the clone has. */
+  readonly tagged: readonly DatedCommit[];
+}
+
+/** The maximum number of commits that are read, from the newest. */
+export const COMMITS_MAX = 20_000;
+
+const datedCommit = fieldsOf({
+  id: v.pipe(v.string(), v.regex(/^[\da-f]{40,64}$/)),
+  time: v.pipe(v.string(), v.isoTimestamp()),
+});
+
+export const READ_LOG: Task<LogRequest, GitLog> = {
+  name: 'read log',
+  output: fieldsOf({
+    branch: listOf(datedCommit, COMMITS_MAX),
+    gap: v.nullable(v.picklist(['shallow', 'damaged', 'long'])),
+    checkedOut: v.nullable(datedCommit),
+    tagged: listOf(datedCommit, COMMITS_MAX),
   }),
 };
 

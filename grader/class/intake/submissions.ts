@@ -19,12 +19,14 @@ import {
   type Part,
 } from './attempts.ts';
 import type { ClassEntry } from './class-entries.ts';
+import { ownersOfRepositories, readScores, SCORES_FILE } from './classroom50.ts';
 import { isWorkFile } from './code-files.ts';
 import { type ExportName, readExportNames } from './export-names.ts';
 import { holdsClass, isExport, openClass } from './find-class.ts';
 import { GRADESCOPE_METADATA, type GradescopeSubmission, readGradescope } from './gradescope.ts';
 import type { HandedInFile } from './handed-in.ts';
 import type { FileOwner } from './owner-list.ts';
+import { clonePathOf, commonStart, loginsOf, repositoriesIn } from './repository-owners.ts';
 
 export interface ClassSubmission {
   /** The name of the submission in all results. */
@@ -54,6 +56,17 @@ export interface ClassSubmission {
   readonly canvasFile?: string | undefined;
   /** Oldest first; empty if nothing was handed in. */
   readonly attempts: readonly Attempt[];
+  /** Set if its only attempt is the folder of a repository. Its commits are the uploads then. */
+  readonly clone?: Clone;
+  /** For a clone in a regrade, the attempts of the earlier grading, with their stored code. */
+  readonly storedAttempts?: readonly Attempt[];
+}
+
+export interface Clone {
+  /** The real path of the folder that has `.git`. */
+  readonly path: string;
+  /** The tags of the commits that Classroom 50 has recorded as submissions. */
+  readonly tags: readonly string[];
 }
 
 export interface Attempt extends UploadTime {
@@ -109,6 +122,7 @@ export async function findSubmissions(
     entries.map(({ name }) => name),
     mayBeBlackboard,
   );
+  const scores = await readScores(entries);
   const blackboard = await blackboardLogins(entries, names);
   // The uploads, grouped by their owners.
   const found = new Map<string, Upload & { readonly parts: Part[] }>();
@@ -117,7 +131,7 @@ export async function findSubmissions(
   // Without a platform's names, the level of the class is a guess. A folder in it may then hold several students.
   const isGuessed = !isExport(entries);
   for (const entry of entries) {
-    if (entry.name === GRADESCOPE_METADATA) continue;
+    if (entry.name === GRADESCOPE_METADATA || (scores && entry.name === SCORES_FILE)) continue;
     const owner = owned?.owners.get(entry);
     const upload =
       owner !== undefined
@@ -134,13 +148,21 @@ export async function findSubmissions(
   }
 
   // Makes a submission from the uploads of each owner.
-  const logins = await loginsOf(entries, earlier);
+  const repositories = await repositoriesIn(entries);
+  const logins = loginsOf(repositories, earlier);
+  const scored = await ownersOfRepositories(scores === null ? [] : repositories, scores ?? []);
   const ids = distinctIds([...found.values()].map(({ name }) => idOf(name)));
   const submissions = [...found.values()].map(({ name, people, parts }, at): ClassSubmission => {
     const login = logins.get(name);
+    const { tags = [], ...owners } = scored.get(name) ?? {};
+    // A platform's time counts for its upload, even if the student has uploaded a whole repository.
+    const isUploaded = people.length > 0 || metadata.size > 0;
+    const path = isUploaded ? null : clonePathOf(parts);
     return {
       id: ids[at] ?? name,
       people: login === undefined ? people : [{ login }],
+      ...owners,
+      ...(path !== null && { clone: { path, tags } }),
       canvasFile: canvasFileOf(parts),
       attempts: attemptsOf(parts).map(attemptOf),
     };
@@ -152,6 +174,11 @@ export async function findSubmissions(
   const guessedPlace = isGuessed ? pathParts.join('/') : '';
   const { list: ownerList = '', repeaters = [] } = owned ?? {};
   return { submissions, ignored, guessedPlace, nested, garbled, ownerList, repeaters, close };
+}
+
+/** True for a clone, and for a repository of an earlier grading that the new download lacks. */
+export function isRepository({ clone, isEarlier, attempts }: ClassSubmission): boolean {
+  return clone !== undefined || (isEarlier === true && attempts[0]?.record?.commit !== undefined);
 }
 
 function attemptOf(parts: readonly Part[]): Attempt {
@@ -176,39 +203,6 @@ function distinctIds(ids: readonly string[]): readonly string[] {
     used.add(distinct);
     return distinct;
   });
-}
-
-/**
- * Returns the GitHub logins by repository name. Classroom 50 and GitHub Classroom name each repository with a common
- * prefix and the login, as in `lab-raft-octocat`.
- *
- * @param earlier - Earlier submissions. Their repositories have the same prefix.
- */
-async function loginsOf(
-  entries: readonly ClassEntry[],
-  earlier: readonly ClassSubmission[],
-): Promise<ReadonlyMap<string, string>> {
-  // The names of the folders that are Git repositories.
-  const names: string[] = [];
-  for (const { name, isFolder, open } of entries) {
-    if (!isFolder || isIgnored(name)) continue;
-    const inner = await open().catch(() => null);
-    if (inner?.entries.some((one) => one.name === '.git') === true) names.push(name);
-  }
-  const known = earlier.filter(({ id, people }) => id.endsWith(`-${people[0]?.login}`));
-  const all = [...names, ...known.map(({ id }) => id)];
-  const start = commonStart(all, '-');
-  if (start === 0 || all.length < 2) return new Map();
-  return new Map(names.map((name) => [name, name.slice(start)]));
-}
-
-/** Returns the length of the longest start that all names share, and that ends with the separator. */
-function commonStart([first = '', ...others]: readonly string[], separator: string): number {
-  let start = first.lastIndexOf(separator) + 1;
-  while (start > 0 && !others.every((name) => name.startsWith(first.slice(0, start)))) {
-    start = first.slice(0, start - 1).lastIndexOf(separator) + 1;
-  }
-  return start;
 }
 
 /** The maximum size of the text file of a Blackboard attempt, in bytes. It contains the student's comments. */

@@ -42,6 +42,8 @@ export interface ClassList {
 export interface SkippedRow {
   readonly row: TableRow;
   readonly reason: string;
+  /** Set for a member of the staff. */
+  readonly staff?: Person;
 }
 
 /**
@@ -83,7 +85,7 @@ function whyEmpty({ layout }: ClassList): string {
 
 /** The roles that get no grade. Every unknown role counts as a student. */
 const STAFF =
-  /^(instructor|(non-editing |editing)?teacher|ta|teaching assistant|reader|grader|observer|designer|manager|tutor(\/in)?|trainer\/in.*|dozent(\/?in)?|kurs(administrator|tutor).*|enseignant.*|profess?or.*|docente?.*)$/i;
+  /^(instructor|(non-editing |editing)?teacher|h?ta|teaching assistant|reader|grader|observer|designer|manager|tutor(\/in)?|trainer\/in.*|dozent(\/?in)?|kurs(administrator|tutor).*|enseignant.*|profess?or.*|docente?.*)$/i;
 
 /** The names of the student that Canvas adds for its student view. */
 const TEST_STUDENT =
@@ -113,7 +115,7 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | SkippedRow 
   // A person can have several roles, as in `Teacher, Student`.
   const isStaff = (cell('role') ?? '').split(/, ?/).every((role) => STAFF.test(role));
   if (isTest) return { row, reason: 'test student' };
-  if (isStaff) return { row, reason: 'staff' };
+  if (isStaff) return { row, reason: 'staff', staff: ids };
   if (Object.keys(ids).length === 0) return { row, reason: 'no name or id' };
   const group = meansNoGroup(cell('group') ?? '') ? undefined : cell('group');
   return {

@@ -29,7 +29,7 @@ export function readClassList(
 }
 
 /** The class list of a grading. */
-export type Roster = Pick<ClassSource, 'rows'> & {
+export type Roster = Pick<ClassSource, 'rows' | 'staff'> & {
   readonly list: readonly Person[];
   /** Set if the list is Moodle's grading worksheet. The term keeps its facts. */
   readonly worksheet?: TimeList | undefined;
@@ -46,7 +46,8 @@ export async function readListOfClass(
   refuseTwoGroups(list);
   const { rows, worksheet, lines } = rowsOn(list, columns);
   for (const line of [...lines, ...describeRepeats(list)]) options.print?.(line);
-  return { list: list.students.map(({ person }) => person), rows, worksheet };
+  const staff = list.skipped.flatMap((row) => row.staff ?? []);
+  return { list: list.students.map(({ person }) => person), staff, rows, worksheet };
 }
 
 /** Refuses a student who is in two teams. Either one's points could be the wrong ones. */

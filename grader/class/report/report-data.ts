@@ -1,6 +1,7 @@
 /** Facts about submissions that several parts of a class report use. */
 
 import type { LabGrade } from '../../run/points.ts';
+import { concernsAboutCommits } from '../commits/remarks.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
@@ -114,6 +115,7 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
     ...results.labs.map((lab) => isReadable && unplayedRemark(lab)),
     isCutShort(results) && CUT_SHORT,
     one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
+    ...concernsAboutCommits(one),
     match === 'contested' && CONTESTED,
     one.listed.some(({ unseen }) => unseen !== null) &&
       'the class list has an upload that was not graded',

@@ -2,6 +2,7 @@
 
 import { type LabGrade, lostByKind } from '../../run/points.ts';
 import { lossLines } from '../../run/report/losses.ts';
+import { describeCommit } from '../commits/history.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { AUDIENCES } from '../formats/audience.ts';
 import { labOf } from '../formats/results.ts';
@@ -100,6 +101,9 @@ function GradeRow({ one, labs, before, concerns }: GradeRowProps) {
       </td>
       <td class="remark">
         {concerns.join('; ')}
+        {one.commit !== undefined && (
+          <div>{describeCommit({ id: one.commit, time: one.submitted ?? '' })}</div>
+        )}
         {problemOf(one) === null && one.results.labs.map((lab) => <Losses lab={lab} />)}
       </td>
     </tr>

@@ -23,6 +23,7 @@ const CHAIN: UpgradeChain<StoredRecord> = [
   unchanged, // Version 3 adds `canvasFile`.
   (record) => withUploadFacts(withAllFields(record)), // Version 4 always has the fields that release 0.1.0 lacked, and adds those of uploads.ts.
   (record) => markDefaultGroup(withCanvasNumber(record)), // Version 5 adds the identity of the upload, and repairs.
+  unchanged, // Version 6 adds `commit` and `history`.
 ];
 
 /** The version that the kit writes. */

@@ -49,7 +49,8 @@ export interface RosterOptions {
 }
 
 /**
- * Reads the list of `--roster` for the submissions in a folder or archive, and prints how it was read.
+ * Reads the list of `--roster` for the submissions in a folder or archive, and prints how it was read. A
+ * download of Classroom 50 brings its own list.
  *
  * @param from - The earlier results, in a regrade.
  */
@@ -58,7 +59,7 @@ export async function readRoster(
   folder: string,
   from?: ResultsDirectory,
 ): Promise<(Roster & Pick<ClassSource, 'hasTeams'>) | null> {
-  if (roster === undefined) return null;
+  if (roster === undefined) return readListInDownload(folder, from);
   const { readListOfClass } = await import('../../class/lists/read-list.ts');
   const { findSubmissions } = await import('../../class/intake/submissions.ts');
   const { submissionsOf } = await import('../../class/regrade.ts');
@@ -71,4 +72,20 @@ export async function readRoster(
   const options = { columns: columnChoice(columns), print: console.log, submissions };
   const listed = await readListOfClass(await readList(roster, encoding), roster, options);
   return { ...listed, hasTeams: options.columns.has('group') };
+}
+
+/** Returns the students of Classroom 50's `scores.csv`, after those of the earlier class list; `null` without that file. */
+async function readListInDownload(
+  folder: string,
+  from: ResultsDirectory | undefined,
+): Promise<(Roster & Pick<ClassSource, 'hasTeams'>) | null> {
+  const { studentsInDownload } = await import('../../class/intake/classroom50.ts');
+  const students = await studentsInDownload(folder);
+  if (students === null) return null;
+  if (from === undefined) return { list: students };
+  const { classListOf, hadTeams } = await import('../../class/regrade.ts');
+  const { isSamePerson } = await import('../../class/intake/people.ts');
+  const earlier = (await classListOf(from)) ?? [];
+  const joiners = students.filter((one) => !earlier.some((known) => isSamePerson(known, one)));
+  return { list: [...earlier, ...joiners], hasTeams: await hadTeams(from) };
 }

@@ -1,0 +1,71 @@
+/**
+ * The history of a repository, as a grading stores it. Each commit is an upload with the committer's date as its time.
+ *
+ * A grading examines only the commits that can count (`select-commits.ts`). It stores a grade for each different code
+ * among them, as an attempt of the submission. The gradebook selects commits by the same rules, and finds their grades by
+ * the hash of the code.
+ */
+
+export interface DatedCommit {
+  readonly id: string;
+  /** In UTC, such as `2026-11-30T22:15:00Z`. So the order of the texts is that of the times. */
+  readonly time: string;
+}
+
+/**
+ * `full`: the code has all points. `loads`: it has fewer. `broken`: there is no Raft, or a part does not compile or
+ * load. `untouched`: it is the unchanged skeleton.
+ */
+export const OUTCOMES = ['full', 'loads', 'broken', 'untouched'] as const;
+
+export type Outcome = (typeof OUTCOMES)[number];
+
+export interface Commit extends DatedCommit {
+  /** The time of a download that lacked the commit, although the commit claims to be older. */
+  readonly lackedAt?: string;
+  /** The latest date among its ancestors, if that is later than its own. */
+  readonly ancestorTime?: string;
+  /** The hash of its code. Only a commit that was examined has this field and the next. */
+  readonly code?: string;
+  readonly outcome?: Outcome;
+  /** The hash of the student's own code, if `code` is that of the instructor's repair. */
+  readonly original?: string;
+}
+
+/**
+ * The reason why commits are unknown. `shallow`: the clone ends early. `damaged`: it lacks objects, or cannot be read.
+ * `long`: it exceeds a limit. `trimmed`: the grading has left out the commits that were too old to count.
+ */
+export const GAPS = ['shallow', 'damaged', 'long', 'trimmed'] as const;
+
+export type Gap = (typeof GAPS)[number];
+
+export interface History {
+  /** The first parents of the default branch, newest first. */
+  readonly branch: readonly Commit[];
+  /**
+   * Further commits that the student has handed in, in lists like `branch`. An earlier download or Classroom 50 has seen
+   * them, and a forced push or a merge has taken them off the branch since.
+   */
+  readonly removed: readonly (readonly Commit[])[];
+  readonly gap?: Gap;
+}
+
+export function commitsIn({ branch, removed }: History): readonly Commit[] {
+  return [...branch, ...removed.flat()];
+}
+
+/** True for a commit with work of the student's own that loads. */
+export function isUsable({ outcome }: Commit): boolean {
+  return outcome === 'full' || outcome === 'loads';
+}
+
+/** Returns the start of a commit's id, which Git accepts in its place. */
+export function shortId({ id }: Pick<DatedCommit, 'id'>): string {
+  return id.slice(0, 10);
+}
+
+/** Returns a text such as `commit 3e2e004064 of 2026-11-30T22:15:00Z`. */
+export function describeCommit(commit: DatedCommit): string {
+  return `commit ${shortId(commit)} of ${commit.time}`;
+}
