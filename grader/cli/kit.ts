@@ -1,21 +1,13 @@
 /** `raft-lab kit`: makes the folders and files that go to students and course platforms. */
 
-import { dirname } from 'node:path';
-import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 import { shellWord } from '../run/report/replay-hint.ts';
 import { needsClone } from './common/clone-only.ts';
-import {
-  courseOption,
-  labOption,
-  publicSeedOption,
-  saltOption,
-  seedsOption,
-  upTo,
-} from './common/options.ts';
-import { counted, print } from './common/terminal.ts';
+import { courseOption, labOption, seedsOption } from './common/options.ts';
+import { print } from './common/terminal.ts';
 import { addStudents } from './init.ts';
+import { addGradescope } from './kit/gradescope.ts';
 import { addSolution } from './kit/solution.ts';
 import { inProject } from './places.ts';
 
@@ -26,63 +18,6 @@ export function addKit(program: CommandUnknownOpts): void {
   addGradescope(group);
   addClassroom50(group);
   addSubjects(group);
-}
-
-function addGradescope(group: CommandUnknownOpts): void {
-  group
-    .command('gradescope')
-    .description('Make an autograder for Gradescope.')
-    .requiredOption('--out <file>', 'zip file to write')
-    .addOption(courseOption())
-    .addOption(labOption())
-    .addOption(seedsOption())
-    .addOption(publicSeedOption())
-    .addOption(saltOption("secret word that selects the seeds (default: derived from the term's)"))
-    .addOption(
-      new Option(
-        '--language <names...>',
-        'go: install Go, even if the course file does not name it',
-      ).choices(SKELETON_LANGUAGES),
-    )
-    .option('--minutes <count>', 'time limit on the platform', upTo(40), 10)
-    .option('--leaderboard', "show everybody's points to everybody")
-    .addHelpText('after', '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A')
-    .action(
-      async ({ out, lab = [], leaderboard = false, course: courseFlag, language, ...options }) => {
-        const { refuseWorkInSkeleton } = await import('./common/own-work.ts');
-        await refuseWorkInSkeleton();
-        const { autograderZip } = await import('../publish/handout/autograder.ts');
-        const { OutputFile } = await import('../output/file.ts');
-        const { selectLabs } = await import('./common/selection.ts');
-        const { labsOnOffer, openCourse } = await import('./common/course.ts');
-        const course = await openCourse(courseFlag);
-        const selected = selectLabs({ lab, from: labsOnOffer(course, { lab }) });
-        const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
-        const zip = new OutputFile(out, {
-          inputs: [course?.course.file, course?.course.corrections],
-        });
-        const { autograderSalt, termSalt } = await import('../class/salt.ts');
-        const hasSeeds = options.seed !== undefined || options.salt !== undefined;
-        const term = dirname(course?.course.file ?? out);
-        const seeds = hasSeeds
-          ? options
-          : { ...options, salt: autograderSalt(await termSalt(term)) };
-        zip.write(
-          await autograderZip({ labs, course, languages: language, leaderboard, ...seeds }),
-        );
-        print([
-          `The autograder is ${out}. Upload it in Gradescope under "Configure Autograder".`,
-          `In the assignment's settings, choose at least 1 CPU and 1.5 GB, and a timeout of at least ${counted(options.minutes, 'minute')}.`,
-        ]);
-        const secrets = [
-          options.seed === undefined && 'a salt',
-          course?.course.labs.some(({ privateFiles }) => privateFiles.length > 0) &&
-            'your private scenarios',
-        ].filter(Boolean);
-        if (secrets.length > 0)
-          print([`Keep it from students, because it has ${secrets.join(' and ')}.`]);
-      },
-    );
 }
 
 function addClassroom50(group: CommandUnknownOpts): void {

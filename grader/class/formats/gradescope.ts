@@ -24,10 +24,12 @@ import {
 import { jsonDocument, withoutEscapes } from './text.ts';
 
 export function gradescope(results: Results, context: FormatContext): string {
+  const { score = results.earned, factor = 1, lines = [], dues = {} } = context.final ?? {};
   return jsonDocument({
-    score: results.earned,
+    score,
     output: [
       ...pointLines(redactFor('student', results)),
+      ...lines,
       ...loadingErrorTexts(results),
       interruptionText(results),
       withoutEscapes(context.notes?.get(results.submission) ?? ''),
@@ -42,12 +44,14 @@ export function gradescope(results: Results, context: FormatContext): string {
     extra_data: {
       version: results.version,
       firstSeed: results.firstSeed,
+      // Gradescope's export has this field, so `class grade` learns of an extension.
+      ...(Object.keys(dues).length > 0 && { dues }),
       // `run_autograder` reads this field.
       ...(interruptionText(results) !== '' && { interrupted: true }),
     },
     ...(context.environment['LEADERBOARD'] === '1' ? { leaderboard: leaderboard(results) } : {}),
     tests: testResults(results, context).map((test) => ({
-      ...testOf(test),
+      ...testOf(test, factor),
       visibility:
         isHidden(results) || test.scenario.isPrivate ? VISIBILITY[context.audience] : 'visible',
     })),
@@ -95,13 +99,15 @@ function leaderboard({ earned, points, labs }: Results): object[] {
   ];
 }
 
-function testOf(test: TestResult): object {
+/** @param factor - The score for one point. */
+function testOf(test: TestResult, factor: number): object {
   const { lab, scenario, run, text } = test;
+  const scaled = (points: number): number => Math.round(10_000 * factor * points) / 10_000;
   return {
     name: titleOf(test),
     number: scenario.id,
-    score: scenario.earned,
-    max_score: scenario.points,
+    score: scaled(scenario.earned),
+    max_score: scaled(scenario.points),
     status: test.status === 'passed' ? 'passed' : 'failed',
     output: `${scenario.title}\n${text}`.trimEnd(),
     tags: [lab.id, scenario.kind],

@@ -162,7 +162,7 @@ function cohortOf(
       : withClassList(all, list, { hasTeams, ignored: handedIn.ignored });
 
   const hasOwnRows = source.rows !== undefined && !matching.isOtherAssignment;
-  const rowsOf = rowFinder(hasOwnRows ? source.rows : earlier.rows);
+  const rowsOf = rowFinder(hasOwnRows ? source.rows : earlier.rows, handedIn.rows);
   const matchedEarlier =
     list === null
       ? earlier.submissions
@@ -249,19 +249,28 @@ function lookUpKeys(person: Person): readonly string[] {
   return [...keysOf(person).ids, person.name].filter((key) => key !== undefined);
 }
 
-/** Returns a function that finds the row of each student of a submission. Of several rows, the latest counts. */
+/**
+ * Returns a function that finds the row of each student of a submission. Of several rows, the latest counts.
+ *
+ * @param exported - The rows of the export. They have only due dates, which replace those of the other rows.
+ */
 function rowFinder(
-  rows: readonly ListedFacts[] = [],
+  rows: readonly ListedFacts[] | undefined,
+  exported: readonly ListedFacts[],
 ): (submission: ClassSubmission) => readonly ListedFacts[] {
-  const withKey = grouped(rows, ({ person }) => lookUpKeys(person));
+  const withKey = grouped([...(rows ?? []), ...exported], ({ person }) => lookUpKeys(person));
+  const isExported = new Set(exported);
   const minute = ({ submitted }: ListedFacts): number => minuteOf(submitted) || 0;
   return ({ people, match }) =>
     (match === 'none' ? [] : people).flatMap((person) => {
       const own = lookUpKeys(person)
         .flatMap(withKey)
         .filter((row) => isListedAs(person, row.person));
+      const { dues, source } = own.find((row) => isExported.has(row)) ?? {};
       const [latest] = own.sort((one, other) => minute(other) - minute(one));
-      return latest === undefined ? [] : { ...latest, person };
+      return latest === undefined
+        ? []
+        : { ...latest, person, ...(dues && source && { dues, source }) };
     });
 }
 

@@ -3,6 +3,7 @@
 import { parseAllDocuments } from 'yaml';
 import { isObject } from '../../base/objects.ts';
 import type { Person } from '../formats/person.ts';
+import type { ListedFacts } from '../uploads/uploads.ts';
 import { defined } from './people.ts';
 
 export const GRADESCOPE_METADATA = 'submission_metadata.yml';
@@ -10,26 +11,43 @@ export const GRADESCOPE_METADATA = 'submission_metadata.yml';
 export interface GradescopeSubmission {
   readonly people: readonly Person[];
   readonly submitted: string | null;
+  /** The due date of each student who has a known one. The kit's autograder records it in its results. */
+  readonly dues: readonly ListedFacts[];
 }
 
-/** Returns the submissions by the names of their folders. Unknown fields are ignored, such as the results of a grader. */
+/** Returns the submissions by the names of their folders. Unknown fields are ignored, such as the score. */
 export function readGradescope(text: string): ReadonlyMap<string, GradescopeSubmission> {
   const submissions = new Map<string, GradescopeSubmission>();
   // An export can consist of several documents.
   for (const document of parseAllDocuments(text, { uniqueKeys: false, logLevel: 'silent' })) {
     const content: unknown = document.toJS();
     for (const [folder, fields] of entriesOf(content)) {
-      const { ':submitters': submitters, ':created_at': created } = Object.fromEntries(
-        entriesOf(fields),
-      );
+      const {
+        ':submitters': submitters,
+        ':created_at': created,
+        ':results': results,
+      } = Object.fromEntries(entriesOf(fields));
       const people = Array.isArray(submitters) ? submitters.map(personOf) : [];
       submissions.set(folder, {
         people,
+        dues: duesIn(results, people),
         submitted: created === undefined ? null : timeOf(`${created}`),
       });
     }
   }
   return submissions;
+}
+
+function duesIn(results: unknown, people: readonly Person[]): readonly ListedFacts[] {
+  const field = (value: unknown, name: string): unknown =>
+    entriesOf(value).find(([key]) => key.replace(/^:/, '').toLowerCase() === name)?.[1];
+  const dues = field(field(results, 'extra_data'), 'dues');
+  return people.flatMap((person) => {
+    const due = field(dues, person.email?.toLowerCase() ?? '');
+    const unknownTimes = { submitted: null, unseen: null, isDraft: false };
+    if (typeof due !== 'string') return [];
+    return { ...unknownTimes, person, source: GRADESCOPE_METADATA, dues: [due] };
+  });
 }
 
 function personOf(submitter: unknown): Person {

@@ -83,6 +83,8 @@ export interface Attempt extends UploadTime {
 export interface HandedInClass {
   /** Sorted by id. */
   readonly submissions: readonly ClassSubmission[];
+  /** The due dates that the export states for its students. */
+  readonly rows: readonly ListedFacts[];
   /** The names of files and folders that belong to no submission. */
   readonly ignored: readonly string[];
   /** The path of the class in the export, if no platform has named the submissions there; otherwise empty. */
@@ -173,7 +175,8 @@ export async function findSubmissions(
   submissions.sort((one, other) => (one.id < other.id ? -1 : 1));
   const guessedPlace = isGuessed ? pathParts.join('/') : '';
   const { list: ownerList = '', repeaters = [] } = owned ?? {};
-  return { submissions, ignored, guessedPlace, nested, garbled, ownerList, repeaters, close };
+  const rows = [...metadata.values()].flatMap(({ dues }) => dues);
+  return { submissions, rows, ignored, guessedPlace, nested, garbled, ownerList, repeaters, close };
 }
 
 /** True for a clone, and for a repository of an earlier grading that the new download lacks. */

@@ -9,6 +9,7 @@ import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { foldersAround, isSamePlace, realPlace } from '../../output/places.ts';
+import type { Lab } from '../../run/lab.ts';
 import type { Grade } from '../../run/points.ts';
 import { UsageError } from '../command-line.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
@@ -20,11 +21,13 @@ import { type GradeOptions, gradeSubmission } from './grade-submission.ts';
  * If the upload has several Rafts, such as a backup, this grades the one in the top folder or in `skeleton/`.
  *
  * @param courseFile - The instructor's file. The current folder may be the student's, so no other one is looked for.
+ * @param prepare - Gets the labs before they are graded.
  */
 export async function gradeUpload(
   folder: string,
   given: GradeOptions,
   courseFile: string | undefined,
+  prepare?: (labs: readonly Lab[]) => void,
 ): Promise<Grade> {
   const course = courseFile === undefined ? null : await openCourse(courseFile);
   const options = { ...given, from: labsOnOffer(course, given) };
@@ -33,6 +36,7 @@ export async function gradeUpload(
   }
   const skeleton = await untouchedFiles(folder);
   const labs = selectLabs(options);
+  prepare?.(labs);
   const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton, labs };
   const files = () => filesInFolder(folder);
   return withOpen({ files }, opening, async (found) => {

@@ -6,7 +6,7 @@ import { basename, resolve } from 'node:path';
 import { plainly } from '../../base/text/visible.ts';
 import type { Audience } from '../../class/formats/audience.ts';
 import { redactFor } from '../../class/formats/redact.ts';
-import type { RunReport } from '../../class/formats/test-result.ts';
+import type { FinalScore, RunReport } from '../../class/formats/test-result.ts';
 import { clearPlaceInUpload } from '../../output/aside.ts';
 import { OutputFile } from '../../output/file.ts';
 import { ignoreInTerm } from '../../output/term-files.ts';
@@ -30,6 +30,8 @@ export class ResultsFile implements Disposable {
   notes: readonly string[] = [];
   /** See `Grade`. */
   readonly trusted: TrustedInput[] = [];
+  /** Computes the score for the platform, if that is not the points of the labs. */
+  finalScore: ((grade: Grade) => FinalScore) | undefined;
   readonly #file: OutputFile;
   /** The kit's own format keeps the reports in a second file. */
   readonly #reports: OutputFile | null;
@@ -93,6 +95,7 @@ export class ResultsFile implements Disposable {
     if (to === undefined) return resultsText({ ...grade, ...(trusted.length > 0 && { trusted }) });
     const source = this.#source;
     const notes = new Map([[basename(resolve(source)), this.notes.join(' ')]]);
-    return convert(redactFor(audience, grade), { to, audience, source, notes, reports });
+    const final = this.finalScore?.(grade);
+    return convert(redactFor(audience, grade), { to, audience, source, notes, reports, final });
   }
 }
