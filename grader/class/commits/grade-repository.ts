@@ -10,16 +10,9 @@ import type { RecordFields, SubmissionRecord } from '../record.ts';
 import { codeHashOf } from '../uploads/upload-history.ts';
 import type { UploadFacts } from '../uploads/uploads.ts';
 import { type ExaminedRepository, examineCommits, outcomeOfSkeleton } from './examine-commits.ts';
-import {
-  type Commit,
-  commitsIn,
-  describeCommit,
-  type History,
-  type Outcome,
-  shortId,
-} from './history.ts';
+import { type Commit, commitsIn, describeGraded, type History, type Outcome } from './history.ts';
 import type { Schedule } from './schedule.ts';
-import type { SelectedCommit } from './select-commits.ts';
+import { describeStandIn, type SelectedCommit } from './select-commits.ts';
 
 /** Everything that is needed to open the submissions of a class. */
 export interface ClassOpening {
@@ -106,12 +99,8 @@ export function listedWithoutTimes({ rows = [] }: ClassSubmission): UploadFacts[
 }
 
 /** Returns the sentences that tell the student which commit was graded. */
-export function commitNotes({ commit, insteadOf }: SelectedCommit): readonly string[] {
-  const repair = commit.original === undefined ? '' : ", with the instructor's repair";
-  const note = `This is the grade of ${describeCommit(commit)}${repair}.`;
-  if (insteadOf === undefined) return [note];
-  const reason = insteadOf.outcome === 'untouched' ? 'is the unchanged skeleton' : 'does not load';
-  return [note, `The later commit ${shortId(insteadOf)} ${reason}.`];
+export function commitNotes(selected: SelectedCommit): readonly string[] {
+  return [`This is the grade of ${describeGraded(selected.commit)}.`, ...describeStandIn(selected)];
 }
 
 /** Ends an examination that meets code without a stored grade. */

@@ -69,3 +69,9 @@ export function shortId({ id }: Pick<DatedCommit, 'id'>): string {
 export function describeCommit(commit: DatedCommit): string {
   return `commit ${shortId(commit)} of ${commit.time}`;
 }
+
+/** Like {@link describeCommit}, and names a repair. */
+export function describeGraded(commit: Commit): string {
+  const repair = commit.original === undefined ? '' : ", with the instructor's repair";
+  return `${describeCommit(commit)}${repair}`;
+}

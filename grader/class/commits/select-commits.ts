@@ -8,7 +8,7 @@
  * The selection depends on the outcomes of the commits. So a grading repeats it until none is `unexamined`.
  */
 import type { Calendar } from './calendar.ts';
-import { type Commit, commitsIn, type History, isUsable } from './history.ts';
+import { type Commit, commitsIn, type History, isUsable, shortId } from './history.ts';
 
 export interface SelectedCommit {
   readonly commit: Commit;
@@ -49,6 +49,13 @@ export function selectCommits(history: History, calendars: readonly Calendar[]):
     !history.branch.some((commit) => periodOf(commit.time) === 0 && isUsable(commit));
   const isTooShort = history.gap !== undefined && calendars.some(lacksCommitInTime);
   return { ...selection, isTooShort };
+}
+
+/** Returns the sentence that tells a student why an earlier commit counts; none if the last one does. */
+export function describeStandIn({ insteadOf }: SelectedCommit): readonly string[] {
+  if (insteadOf === undefined) return [];
+  const reason = insteadOf.outcome === 'untouched' ? 'is the unchanged skeleton' : 'does not load';
+  return [`The later commit ${shortId(insteadOf)} ${reason}.`];
 }
 
 function selectIn(periods: readonly Period[]): Omit<Selection, 'isTooShort'> {
