@@ -18,6 +18,7 @@ import {
   SKIPPED_GRADE,
 } from './late/platform-penalty.ts';
 import { plainEntry } from './plain-entry.ts';
+import { scaledGrade } from './scale.ts';
 
 /** A column of the gradebook, with its labs. */
 export interface BookColumn {
@@ -139,8 +140,7 @@ export function decideCell(
   }
 
   const maximum = column.points ?? possible;
-  // `|| 1` avoids a division by zero if the labs are worth no points.
-  const scaled = Math.round((100 * maximum * points) / (possible || 1)) / 100;
+  const scaled = scaledGrade({ points, possible }, maximum);
   const grade = excess === 'cap' ? Math.min(scaled, maximum) : scaled;
   const isSettled = labs.some((lab) => lab.isSettled);
   const outcome = mergeGrade({ grade, hasNothing, isSettled }, { ...entry, text });

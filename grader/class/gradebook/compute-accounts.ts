@@ -5,7 +5,8 @@
  * 2. `storedLab` applies the course's weights and the cap. `upload-doubts.ts` checks that these points are the
  *    student's, and that a 0 for a missing upload is true.
  * 3. `afterLateDays` spends the budget of late days, and subtracts the penalty.
- * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best.
+ * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best. `withBestCommits`
+ *    does that for the commits of a repository.
  * 5. `afterCorrections` applies the instructor's corrections.
  */
 import { extraCreditOf } from '../../grade/course/course.ts';
@@ -21,6 +22,7 @@ import { listedFor } from '../uploads/uploads.ts';
 import { doubtAboutAbsence } from './absence.ts';
 import type { Account, AccountStep, LabAccount } from './account.ts';
 import { withBestAttempts } from './best-attempt.ts';
+import { withBestCommits } from './commits/best-commits.ts';
 import { afterCorrections, assignCorrections } from './corrections.ts';
 import { STILL_OPEN } from './doubt.ts';
 import type { Facts } from './facts.ts';
@@ -122,7 +124,8 @@ export function computeAccounts(
     if (needed?.includes(student.id) === false) return { ...student, labs: [] };
     const corrections = correctionsOf(student);
     const calendar: StudentCalendar = {
-      rowsOf: ({ grading }) => rowsOf(student, grading),
+      // A commit has its own time, whatever a list says.
+      rowsOf: ({ grading, commit }) => (commit === undefined ? rowsOf(student, grading) : []),
       dueIn: (lab) =>
         studentDueDate(
           dates.get(lab) ?? NO_DUE_DATE,
@@ -131,11 +134,16 @@ export function computeAccounts(
         ),
       isSettled: (lab) => corrections.some((row) => row.lab === lab && row.isTotal),
     };
-    const labs = withBestAttempts(student.works, dates, (works) => {
+    const labsOf = (works: readonly StudentWork[]): readonly LabAccount[] => {
       const begun = ids.map((id) => beginLab(works, id, { student, calendar, term }));
       return policy === null || policy.by === 'platform'
         ? begun
         : afterLateDays(begun, calendar, { policy, dates, withoutResults });
+    };
+    const labs = withBestCommits(student.works, {
+      ...{ policy, dates, extraCredit: term.extraCredit },
+      dueIn: calendar.dueIn,
+      labsOf: (works) => withBestAttempts(works, dates, labsOf),
     });
     return { ...student, labs: labs.map((lab) => afterCorrections(lab, corrections)) };
   });
@@ -226,6 +234,7 @@ function beginLab(
   const doubts =
     work !== null && upload !== null
       ? [
+          work.commit?.doubt,
           doubtAboutUpload(work, upload, points),
           // A newer upload can have better code.
           points < possible
@@ -243,7 +252,7 @@ function beginLab(
   const rows = work === null ? [] : calendar.rowsOf(work);
   const isReopened = listed.some((row) => row.isReopened);
   const early =
-    upload === null
+    upload === null || (work?.commit?.isUntouched && due !== undefined)
       ? doubtAboutAbsence(calendar.dueIn(id), { policy, now, grading, rows, isReopened })
       : doubtAboutDueDate(calendar.dueIn(id), {
           now,

@@ -89,7 +89,9 @@ function uploadSteps(work: StudentWork, submission: StoredSubmission): AccountSt
     const text = `The points are those of the submission "${id}", by a group of ${people.length}.`;
     steps.push({ kind: 'group', text, source });
   }
-  if (attempts !== undefined) {
+  if (work.commit?.text !== undefined) {
+    steps.push({ kind: 'attempt', text: work.commit.text, source });
+  } else if (attempts !== undefined) {
     const text = `Attempt ${attempt} of ${attempts} counts, because no other keeps more points.`;
     steps.push({ kind: 'attempt', text, source });
   }

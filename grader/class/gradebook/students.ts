@@ -13,6 +13,7 @@ import { identifiedBy, idKey, isSamePerson, keysOf, namesakesOf } from '../intak
 import { shownName } from '../intake/unreadable.ts';
 import { grouped, hasOtherNumber, matchRows, type NamedPerson } from '../lists/match-rows.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
+import type { Doubt } from './doubt.ts';
 import type { GradedClass } from './grading.ts';
 
 /** A student's submission in one grading. */
@@ -21,6 +22,17 @@ export interface StudentWork {
   readonly submission: StoredSubmission | UngradedSubmission;
   /** The student as this grading knows them. Moodle's participant numbers differ between assignments. */
   readonly person: Person;
+  /** Set if the submission stands for one commit of a repository, see `commits/best-commits.ts`. */
+  readonly commit?: ChosenCommit;
+}
+
+interface ChosenCommit {
+  /** The sentence that names it for the student. */
+  readonly text?: string;
+  /** True if it is the unchanged skeleton, so that the student has handed in nothing yet. */
+  readonly isUntouched?: boolean;
+  /** Set if another commit may count. */
+  readonly doubt?: Doubt;
 }
 
 export interface Student {
