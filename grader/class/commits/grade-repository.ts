@@ -4,12 +4,14 @@ import type { Grade } from '../../run/points.ts';
 import type { ResultsDirectory } from '../directory.ts';
 import { unplayable } from '../formats/test-result.ts';
 import { afterPenalty, percentKept } from '../gradebook/late/late-policy.ts';
-import type { OpeningOptions, OpenSubmission } from '../intake/open-submission.ts';
+import { UNTOUCHED } from '../intake/find-raft.ts';
+import { type OpeningOptions, type OpenSubmission, TOO_MUCH } from '../intake/open-submission.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
 import type { RecordFields, SubmissionRecord } from '../record.ts';
 import { codeHashOf } from '../uploads/upload-history.ts';
 import type { UploadFacts } from '../uploads/uploads.ts';
-import { type ExaminedRepository, examineCommits, outcomeOfSkeleton } from './examine-commits.ts';
+import { withCommitSource } from './commit-source.ts';
+import { type ExaminedRepository, examineCommits } from './examine-commits.ts';
 import { type Commit, commitsIn, describeGraded, type History, type Outcome } from './history.ts';
 import type { Schedule } from './schedule.ts';
 import { describeStandIn, type SelectedCommit } from './select-commits.ts';
@@ -42,9 +44,9 @@ export async function gradeRepository<Graded extends { readonly grade: Grade }>(
   const judge = async (open: OpenSubmission): Promise<Outcome> => {
     const graded = await grade(open);
     byCode.set(open.hash, graded);
-    return outcomeOfSkeleton(open) ?? outcomeOf(graded.grade, open);
+    return outcomeOf(graded.grade, open);
   };
-  const { history, selected } = await examineCommits(submission, { schedule, opener, judge });
+  const { history, selected } = await examineRepository(submission, { schedule, opener }, judge);
   const commits = selected.flatMap((one) => {
     const graded = byCode.get(one.commit.code ?? '');
     return graded === undefined ? [] : { ...one, graded };
@@ -55,7 +57,30 @@ export async function gradeRepository<Graded extends { readonly grade: Grade }>(
   return { history, commits, best };
 }
 
-function outcomeOf({ earned, points, labs }: Grade, { problem }: OpenSubmission): Outcome {
+/** @param judge - Grades some code, or looks up its grade. It is called once for each hash. */
+function examineRepository(
+  submission: ClassSubmission,
+  { schedule, opener }: ClassOpening,
+  judge: (open: OpenSubmission) => Promise<Outcome>,
+): Promise<ExaminedRepository> {
+  return withCommitSource(submission, opener, async (source) => {
+    const selections = schedule.calendarsOf(submission);
+    const history = await source.readHistory(selections.flat(), schedule.downloadedAt);
+    const outcomes = new Map<string, Outcome>();
+    return examineCommits(history, selections, async (commit) => {
+      const found = await source.open(commit);
+      if (found === null) return 'unavailable';
+      const { open, ...repair } = found;
+      if (open.problem?.reason === TOO_MUCH) return 'excessive';
+      const outcome = outcomes.get(open.hash) ?? (await judge(open));
+      outcomes.set(open.hash, outcome);
+      return { code: open.hash, outcome, ...repair };
+    });
+  });
+}
+
+function outcomeOf({ earned, points, labs }: Grade, { problem, notes }: OpenSubmission): Outcome {
+  if (problem === null && notes.includes(UNTOUCHED)) return 'untouched';
   if (earned >= points) return 'full';
   const isBroken = problem !== null || labs.some((lab) => unplayable({ labs: [lab] }) !== null);
   return isBroken ? 'broken' : 'loads';
@@ -118,7 +143,7 @@ async function examineKnown(
     if (outcome === undefined) throw new NewCode();
     return outcome;
   };
-  return examineCommits(submission, { ...opening, judge }).catch((error: unknown) => {
+  return examineRepository(submission, opening, judge).catch((error: unknown) => {
     if (error instanceof NewCode) return null;
     throw error;
   });

@@ -75,3 +75,12 @@ export function describeGraded(commit: Commit): string {
   const repair = commit.original === undefined ? '' : ", with the instructor's repair";
   return `${describeCommit(commit)}${repair}`;
 }
+
+export function mapCommits(history: History, change: (commit: Commit) => Commit): History {
+  const removed = history.removed.map((commits) => commits.map(change));
+  return { ...history, branch: history.branch.map(change), removed };
+}
+
+export function withCommit(history: History, changed: Commit): History {
+  return mapCommits(history, (commit) => (commit.id === changed.id ? changed : commit));
+}
