@@ -15,6 +15,7 @@ import { isDoubt } from '../gradebook/doubt.ts';
 import { BEFORE_PENALTY, outcomeText } from '../gradebook/final-grade.ts';
 import {
   type DueDate,
+  type DueDates,
   type Extension,
   ownDueDate,
   parseDueDate,
@@ -36,6 +37,8 @@ const REBUILD = 'make the autograder again, upload it, and regrade';
 export class FinalScorer {
   readonly #rules: ScoreRules;
   readonly #metadata: SubmissionMetadata | null;
+  /** A lab without a due date in the course file has that of Gradescope. */
+  readonly #dates = new Map<string, DueDate>();
 
   /**
    * @param metadata - `null` outside Gradescope.
@@ -52,8 +55,10 @@ export class FinalScorer {
         'the course has a late policy, but submission_metadata.json is missing or lacks the time of the submission',
       );
     }
-    const undated = labs.find(({ id }) => !this.#dueDates(labs).has(id));
-    if (undated !== undefined) missingDueDate(undated.id);
+    for (const { id } of labs) {
+      const due = rules.labs.find((lab) => lab.id === id)?.due ?? metadata.due;
+      this.#dates.set(id, parseDueDate(due ?? missingDueDate(id)));
+    }
     this.#refuseEarlierDueDate(labs, metadata);
     this.#refuseUnequalMembers(labs, metadata);
   }
@@ -99,14 +104,14 @@ export class FinalScorer {
     const maximum = this.#rules.points ?? possible;
     const scaled = scaledGrade({ points, possible }, maximum);
     const score = this.#rules.isCapped ? Math.min(scaled, maximum) : scaled;
-    return { score, maximum, factor: maximum / (possible || 1) };
+    return { score, maximum, factor: possible === 0 ? 1 : maximum / possible };
   }
 
   /** Returns the labs of one member after the penalty. Their steps are only those of the late days. */
   #accountsOf(
     labs: readonly LabPoints[],
     member: Member | undefined,
-    dates = this.#dueDates(labs),
+    dates: DueDates = this.#dates,
   ): readonly LabAccount[] {
     const { late, labs: rulesOfLabs } = this.#rules;
     const work = workAt(this.#metadata?.submitted ?? null, labs);
@@ -132,16 +137,6 @@ export class FinalScorer {
     return afterLateDays(accounts, calendar, { policy, dates, withoutResults: [] });
   }
 
-  /** A lab without a due date in the course file has that of Gradescope. */
-  #dueDates(labs: readonly LabPoints[]): ReadonlyMap<string, DueDate> {
-    return new Map(
-      labs.flatMap(({ id }) => {
-        const text = this.#rules.labs.find((lab) => lab.id === id)?.due ?? this.#metadata?.due;
-        return text ? [[id, parseDueDate(text)]] : [];
-      }),
-    );
-  }
-
   /** The assignment's points include the part that tutors grade, so they are only an upper limit. */
   #refuseHighMaximum(labs: readonly LabPoints[]): void {
     const accounts = this.#accountsOf(labs, undefined);
@@ -157,8 +152,7 @@ export class FinalScorer {
   #refuseEarlierDueDate(labs: readonly LabPoints[], { due, members }: SubmissionMetadata): void {
     if (due === null) return;
     const onGradescope = parseDueDate(due);
-    const inCourse = this.#dueDates(labs);
-    const later = [...inCourse].find(([, { time }]) => time > onGradescope.time);
+    const later = [...this.#dates].find(([, { time }]) => time > onGradescope.time);
     if (later === undefined) return;
     const dates = new Map(labs.map(({ id }) => [id, onGradescope]));
     const percentOf = (accounts: readonly LabAccount[]): number =>

@@ -67,20 +67,30 @@ function examineRepository(
     const selections = schedule.calendarsOf(submission);
     const history = await source.readHistory(selections.flat(), schedule.downloadedAt);
     const outcomes = new Map<string, Outcome>();
-    return examineCommits(history, selections, async (commit) => {
+    const skeletons = new Map<string, OpenSubmission>();
+    const examined = await examineCommits(history, selections, async (commit) => {
       const found = await source.open(commit);
       if (found === null) return 'unavailable';
       const { open, ...repair } = found;
       if (open.problem?.reason === TOO_MUCH) return 'excessive';
+      if (open.problem === null && open.notes.includes(UNTOUCHED)) {
+        skeletons.set(open.hash, open);
+        return { code: open.hash, outcome: 'untouched', ...repair };
+      }
       const outcome = outcomes.get(open.hash) ?? (await judge(open));
       outcomes.set(open.hash, outcome);
       return { code: open.hash, outcome, ...repair };
     });
+    // The skeleton needs a grade only if the student has handed in nothing else.
+    for (const { commit } of examined.selected) {
+      const skeleton = skeletons.get(commit.code ?? '');
+      if (skeleton !== undefined) await judge(skeleton);
+    }
+    return examined;
   });
 }
 
-function outcomeOf({ earned, points, labs }: Grade, { problem, notes }: OpenSubmission): Outcome {
-  if (problem === null && notes.includes(UNTOUCHED)) return 'untouched';
+function outcomeOf({ earned, points, labs }: Grade, { problem }: OpenSubmission): Outcome {
   if (earned >= points) return 'full';
   const isBroken = problem !== null || labs.some((lab) => unplayable({ labs: [lab] }) !== null);
   return isBroken ? 'broken' : 'loads';

@@ -79,12 +79,7 @@ export const RAFTS = {
   skeleton: filesIn('skeleton'),
   correct,
   /** It loads, and never starts an election. */
-  idle: changed(
-    correct,
-    'election.ts',
-    /if \(state.role === 'leader'\) return \{ state, effects/,
-    'if (state.currentTerm >= 0) return { state, effects',
-  ),
+  idle: changed(correct, 'election.ts', /const mayStart = .*;/, 'const mayStart = false;'),
   /** It passes scenario 2A.1, and fails 2A.11. */
   unsafe: changed(correct, 'election.ts', /const voteFree = .*;/, 'const voteFree = true;'),
   broken: changed(correct, 'election.ts', /$/, '\n}'),

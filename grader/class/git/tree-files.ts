@@ -85,10 +85,10 @@ function linkedFiles(
   files: readonly HandedInFile[],
 ): readonly HandedInFile[] {
   const place = posix.join(posix.dirname(link), target).replace(/\/$/, '');
+  // A link to a folder above it would contain itself.
+  if (place === '.' || link.startsWith(`${place}/`)) return [];
   if (posix.isAbsolute(target) || place.split('/').some(isIgnored))
     return [refused(link, 'is a link to a file outside its folder', 'forbidden')];
-  // A link to a folder above it would contain itself.
-  if (link.startsWith(`${place}/`)) return [];
   const linked = files
     .filter(({ path }) => `${path}/`.startsWith(`${place}/`))
     .map((file) => ({ ...file, path: `${link}${file.path.slice(place.length)}` }));

@@ -34,7 +34,10 @@ const TEACHING: Guides = {
   path: 'teaching',
   files: [
     ...inDocs('teachers', 'instructor-guide course handing-out course-file scoring submissions'),
-    ...inDocs('teachers', 'class-lists class-grading gradebooks late-days autograders'),
+    ...inDocs(
+      'teachers',
+      'class-lists class-grading gradebooks late-days repositories autograders',
+    ),
     ...inDocs('look-up', 'grading-formats'),
     ...inDocs('teachers', 'sandbox scaling'),
   ],

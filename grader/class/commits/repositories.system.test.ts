@@ -1,0 +1,151 @@
+/** Grades real repositories. `policy.test.ts` has the rules that choose among their commits. */
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { buildPrograms } from '../../grade/build.ts';
+import { ResultsDirectory } from '../directory.ts';
+import { type ClassGrading, gradeClass, outcomeIfUnchanged } from '../grade-class.ts';
+import { POLICY } from '../gradebook/accounts.test-helper.ts';
+import { gradingOf, newFolder } from '../samples.test-helper.ts';
+import { git, RAFTS, writeRepository } from './repository.test-helper.ts';
+
+const [START, IN_TIME, LAST_HOUR] = ['01T09', '30T20', '30T22'].map((at) => `2026-11-${at}:00:00Z`);
+const [DAY_2, DAY_9] = ['02', '09'].map((day) => `2026-12-${day}T10:00:00Z`);
+const dates = { file: '', labs: [{ id: '2A', due: '2026-11-30T23:59:00Z' }], late: POLICY };
+
+function repository(
+  folder: string,
+  id: string,
+  ...commits: (readonly [string, object])[]
+): string[] {
+  const all = [[START, RAFTS.skeleton], ...commits] as const;
+  return writeRepository(
+    join(folder, id),
+    all.map(([time, files]) => ({ time, files })),
+  );
+}
+
+async function settings(folder: string, change: Partial<ClassGrading> = {}) {
+  const [out, programs] = [join(newFolder(), 'results'), await buildPrograms()];
+  return gradingOf({ folder, out, programs, dates, traces: 0, ...change });
+}
+
+async function grade(folder: string, change: Partial<ClassGrading> = {}) {
+  const grading = await settings(folder, change);
+  const outcome = await gradeClass(grading);
+  const from = await ResultsDirectory.open(grading.out);
+  /** The commit and the points of each attempt. The one in grades.csv comes first. */
+  const attemptsOf = async (id: string) => {
+    const { otherAttempts = [], ...best } = await from.withAttempts(await from.read(id));
+    return [best, ...otherAttempts].map(({ commit, results }) => [commit, results.earned]);
+  };
+  return { ...outcome, from, attemptsOf, earlier: { from, only: 'latest' } as const };
+}
+
+describe('a class of repositories', () => {
+  const folder = newFolder();
+  const marker = join(folder, '.has-run');
+  const ids: Record<string, string[]> = {};
+  let first: Awaited<ReturnType<typeof grade>>;
+
+  beforeAll(async () => {
+    const notes = { ...RAFTS.correct, 'NOTES.md': 'Notes' };
+    ids.ada = repository(
+      folder,
+      'ada',
+      [IN_TIME, RAFTS.correct],
+      [LAST_HOUR, RAFTS.broken],
+      [DAY_9, notes],
+    );
+    ids.bob = repository(folder, 'bob', [IN_TIME, RAFTS.idle], [DAY_2, RAFTS.correct]);
+    ids.cy = repository(folder, 'cy', [IN_TIME, RAFTS.broken], [DAY_9, RAFTS.correct]);
+    // The instructor repairs the commit in time. Ada's clone has commands that Git would run.
+    git(join(folder, 'cy'), `checkout --quiet ${ids.cy[1]}`);
+    writeFileSync(join(folder, 'cy/skeleton/election.ts'), RAFTS.correct['skeleton/election.ts']);
+    const command = `touch ${marker}`;
+    appendFileSync(
+      join(folder, 'ada/.git/config'),
+      `[core]\nfsmonitor = ${command}\n[filter "x"]\nclean = ${command}\nsmudge = ${command}\n`,
+    );
+    writeFileSync(join(folder, 'ada/.gitattributes'), '* filter=x\n');
+    first = await grade(folder, { sandbox: 'process' });
+  });
+
+  it('has the grades of the commits that can count, and runs nothing of a repository', async () => {
+    expect(await first.attemptsOf('ada')).toEqual([
+      [ids.ada[1], 7],
+      [ids.ada[2], 0],
+    ]);
+    expect(await first.attemptsOf('bob')).toEqual([
+      [ids.bob[2], 7],
+      [ids.bob[1], 3],
+    ]);
+    expect(await first.attemptsOf('cy')).toEqual([[ids.cy[1], 7]]);
+    expect(first.remarks).toContain('Uncommitted changes count as your repair: cy.');
+    expect(existsSync(marker)).toBe(false);
+  });
+
+  it('names each commit and its time, in the report and to the student', async () => {
+    const named = `commit ${ids.ada[1].slice(0, 10)} of ${IN_TIME}`;
+    expect(readFileSync(join(first.from.path, 'report.html'), 'utf8')).toContain(named);
+    const text = await first.from.readText('ada', 'student.txt');
+    expect(text).toContain(`This is the grade of ${named}.`);
+    expect(text).toContain(`The later commit ${ids.ada[2].slice(0, 10)} does not load.`);
+  });
+
+  it('is unchanged in a copy', async () => {
+    const copy = newFolder();
+    cpSync(folder, copy, { recursive: true });
+    const again = await settings(copy, { earlier: first.earlier, sandbox: 'process' });
+    expect(await outcomeIfUnchanged(again)).toMatchObject({ graded: 0, before: 3 });
+  });
+
+  it('keeps a repair, and a commit that a forced push has removed, in a new download', async () => {
+    const second = newFolder();
+    repository(second, 'ada', [DAY_2, RAFTS.idle]);
+    repository(second, 'cy', [IN_TIME, RAFTS.broken], [DAY_9, RAFTS.correct], [DAY_9, RAFTS.idle]);
+    const { attemptsOf, graded, from } = await grade(second, { earlier: first.earlier });
+    expect(graded).toBe(0);
+    expect((await attemptsOf('ada'))[0]).toEqual([ids.ada[1], 7]);
+    expect(await from.readRecord('cy')).toMatchObject({
+      commit: ids.cy[1],
+      submitted: IN_TIME,
+      isRepaired: true,
+    });
+    // A new version of the kit tests the stored code again, also that of Bob, whom this download lacks.
+    const retest = await grade(second, { earlier: { from, only: 'latest', isRetested: true } });
+    expect(retest.graded).toBe(3);
+    for (const id of ['ada', 'bob', 'cy'])
+      expect(await retest.attemptsOf(id)).toEqual(await attemptsOf(id));
+  });
+
+  it('refuses a repair that names no commit', async () => {
+    const repaired = newFolder();
+    cpSync(join(folder, 'cy/skeleton'), join(repaired, 'cy'), { recursive: true });
+    await expect(grade(repaired, { earlier: first.earlier, repaired: ['cy'] })).rejects.toThrow(
+      'cy is a repository. In its clone, check out the commit to repair',
+    );
+  });
+});
+
+it('grades the files of a clone whose history cannot be read, and records that', async () => {
+  const folder = newFolder();
+  repository(folder, 'ada', [IN_TIME, RAFTS.broken]);
+  rmSync(join(folder, 'ada/.git/objects'), { recursive: true });
+  mkdirSync(join(folder, 'bob'));
+  git(join(folder, 'bob'), 'init --quiet');
+  const { from } = await grade(folder);
+  expect(await from.readRecord('ada')).toMatchObject({
+    unreadable: null,
+    history: { branch: [], gap: 'damaged' },
+  });
+  expect(await from.readRecord('bob')).toMatchObject({ unreadable: 'no raft.ts' });
+});
