@@ -56,6 +56,10 @@ function benchCommand(): CommandUnknownOpts {
       '--watch',
       'instead, measure lab --watch: the time to a verdict, and the use of all cores',
     )
+    .option(
+      '--repositories [count]',
+      'instead, compare a grading of repositories with one of their last states; needs Linux and Git',
+    )
     .option('--etcd', 'instead, compare the write throughput of real servers with that of etcd')
     .option('--catch-up [megabytes...]', 'instead, measure a follower that returns; needs Linux')
     .option('--go-cluster', 'instead, compare the writes of real servers in Go and TypeScript')
@@ -67,6 +71,8 @@ function benchCommand(): CommandUnknownOpts {
         await measureWritesInGo();
       } else if (others.catchUp !== undefined) {
         await measureReturningFollower(others.catchUp === true ? STORES_MB : others.catchUp);
+      } else if (others.repositories !== undefined) {
+        await measureHistories(others.repositories === true ? '100' : others.repositories);
       } else if (grading !== undefined) {
         await measureGrading(grading);
       } else if (site !== undefined) {
@@ -106,6 +112,16 @@ async function measureGrading(other: string): Promise<void> {
   requireClone(other);
   print(['Measuring, which takes minutes. The two clones take turns.', '']);
   for await (const line of compareGradings(inKit('.'), other)) print([line]);
+}
+
+async function measureHistories(count: string): Promise<void> {
+  const { canMeasure } = await import('./cost.ts');
+  const { measureRepositories } = await import('./repositories.ts');
+  if (!canMeasure) throw new UsageError('bench --repositories needs Linux.');
+  if (!/^[1-9]\d*$/.test(count))
+    throw new UsageError('--repositories takes a number of students, such as 100.');
+  print(['Measuring, which takes minutes.', '']);
+  for await (const line of measureRepositories(Number(count))) print([line]);
 }
 
 async function measureSite(other: string): Promise<void> {

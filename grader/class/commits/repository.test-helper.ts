@@ -82,5 +82,12 @@ export const RAFTS = {
   idle: changed(correct, 'election.ts', /const mayStart = .*;/, 'const mayStart = false;'),
   /** It passes scenario 2A.1, and fails 2A.11. */
   unsafe: changed(correct, 'election.ts', /const voteFree = .*;/, 'const voteFree = true;'),
+  /** It elects a leader, which accepts no command. */
+  electing: changed(
+    correct,
+    'replication.ts',
+    /if \(s.role !== 'leader'\)(?= return \{ state: s, effects: \[rejected)/,
+    'if (s.currentTerm >= 0)',
+  ),
   broken: changed(correct, 'election.ts', /$/, '\n}'),
 };
