@@ -17,8 +17,15 @@ import { type GitLog, MISSING_OBJECTS, READ_LOG } from '../intake/reader-tasks.t
 import type { Attempt, ClassSubmission } from '../intake/submissions.ts';
 import { codeHashOf } from '../uploads/upload-history.ts';
 import type { Calendar } from './calendar.ts';
-import { type Commit, commitsIn, type History, mapCommits, withCommit } from './history.ts';
-import { joinHistories, NO_COMMITS, withoutOutcome } from './known-commits.ts';
+import {
+  type Commit,
+  commitsIn,
+  type History,
+  isUsable,
+  mapCommits,
+  withCommit,
+} from './history.ts';
+import { type DownloadTimes, joinHistories, NO_COMMITS, withoutOutcome } from './known-commits.ts';
 
 /** Options with a reader that may read the `.git` folder. */
 type RepositoryOpener = OpeningOptions & Required<Pick<OpeningOptions, 'desk'>>;
@@ -63,17 +70,14 @@ class CommitSource {
     }
   }
 
-  async readHistory(
-    calendars: readonly Calendar[],
-    downloadedAt: number | undefined,
-  ): Promise<History> {
-    const { clone } = this.#submission;
-    if (clone === undefined) return mapCommits(this.#before ?? NO_COMMITS, withoutOutcome);
+  async readHistory(calendars: readonly Calendar[], times: DownloadTimes): Promise<History> {
+    const { clone, storedAttempts } = this.#submission;
+    if (clone === undefined) return this.#storedHistory();
     // Without a due date, the files count as they are, even if the instructor has checked out an older commit.
     const start = calendars.every(({ lastState }) => lastState === 'only') ? 'checkout' : 'branch';
     const log = await this.#readLog(start, clone.tags);
-    const before = this.#stored.length === 0 ? NO_COMMITS : (this.#before ?? null);
-    const history = joinHistories(log, { history: before, downloadedAt }, calendars);
+    const before = this.#before ?? (storedAttempts?.length === 0 ? NO_COMMITS : null);
+    const history = joinHistories(log, before, { ...times, calendars });
     const original = log.checkedOut && (await this.#findRepair(log.checkedOut));
     if (log.checkedOut === null || original === null) return history;
     const { id } = log.checkedOut;
@@ -94,6 +98,14 @@ class CommitSource {
     const earlier = commitsIn(this.#before ?? NO_COMMITS).find(({ id }) => id === commit.id);
     const stored = earlier && this.#storedCode(earlier);
     return stored ? { open: await this.#openFiles(stored) } : null;
+  }
+
+  /** Returns the history of a repository that the download lacks. The results have no code of most commits that do not load. */
+  #storedHistory(): History {
+    const { branch, ...others } = this.#before ?? NO_COMMITS;
+    const canCount = (commit: Commit): boolean =>
+      commit.outcome === undefined || isUsable(commit) || this.#storedCode(commit) !== undefined;
+    return mapCommits({ ...others, branch: branch.filter(canCount) }, withoutOutcome);
   }
 
   async #readLog(start: 'branch' | 'checkout', tags: readonly string[]): Promise<GitLog> {

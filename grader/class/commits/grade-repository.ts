@@ -65,7 +65,7 @@ function examineRepository(
 ): Promise<ExaminedRepository> {
   return withCommitSource(submission, opener, async (source) => {
     const selections = schedule.calendarsOf(submission);
-    const history = await source.readHistory(selections.flat(), schedule.downloadedAt);
+    const history = await source.readHistory(selections.flat(), schedule.times);
     const outcomes = new Map<string, Outcome>();
     const skeletons = new Map<string, OpenSubmission>();
     const examined = await examineCommits(history, selections, async (commit) => {

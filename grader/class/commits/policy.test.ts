@@ -38,6 +38,8 @@ const iso = (time: number) => new Date(time).toISOString().replace('.000', '');
 interface Rules {
   readonly late?: Partial<CourseLatePolicy> | null;
   readonly hasDueDates?: boolean;
+  /** Grades the later download first. */
+  readonly isReversed?: boolean;
 }
 
 function policyOf({ late = {} }: Rules) {
@@ -58,14 +60,20 @@ async function gradingOf(
   );
   let [history, selected, downloadedAt] = [NO_COMMITS as History, [], undefined];
   const examined = new Set<string>();
-  for (const time of term.downloadsOf(lab)) {
+  for (const time of rules.isReversed
+    ? term.downloadsOf(lab).toReversed()
+    : term.downloadsOf(lab)) {
     const all = term
       .branchAt(story, time)
       .map((at) => ({ id: `${at}`, time: iso(story[at].time) }));
     const branch = all.slice(0, rules.depth);
     const gap = branch.length < all.length ? 'shallow' : null;
     const log: GitLog = { branch, gap, checkedOut: null, tagged: [] };
-    const joined = joinHistories(log, { history, downloadedAt }, selections.flat());
+    const joined = joinHistories(log, history, {
+      downloadedAt: time,
+      downloadedBefore: downloadedAt,
+      calendars: selections.flat(),
+    });
     ({ history, selected } = await examineCommits(joined, selections, async ({ id }) => {
       const { kind } = story[Number(id)];
       const unusable = kind === 'skeleton' ? 'untouched' : 'broken';
@@ -76,7 +84,7 @@ async function gradingOf(
         outcome: points === null ? unusable : points === 100 ? 'full' : 'loads',
       };
     }));
-    downloadedAt = time;
+    downloadedAt = Math.max(time, downloadedAt ?? 0);
   }
   const [first, ...otherAttempts] = selected.map(({ commit: { id, code, time } }) => ({
     ...stored('ada', resultsWith(lab, pointsOf(code, lab) ?? 0)),
@@ -215,6 +223,22 @@ describe('the commit that counts', () => {
     expect(await of2A(storyOf(['60/0', 60], ['100/0', 70, backdated]))).toContain('builds on');
     expect(await of2A(storyOf(['60/0', 9], ['100/0', 10, backdated]))).toBe(90);
   });
+
+  it('is the same if the download of the due date is graded last', async () => {
+    const backdated = storyOf(['60/0', -5], ['100/0', 30, { time: DUE['2A'] - HOUR }]);
+    expect(await of2A(backdated, { isReversed: true })).toContain('a download that lacked it');
+    expect(await of2A(storyOf(['60/0', -5], ['100/0', 30]), { isReversed: true })).toBe(80);
+    const forced = storyOf(['90/0', -5], ['90/0', 30, { parents: [0] }]);
+    expect(await of2A(forced, { isReversed: true })).toBe(90);
+  });
+
+  it.each(['1970-01-01T00:00:00Z', '2099-12-31T00:00:00Z'])(
+    'can have the date %s',
+    async (date) => {
+      const story = [{ kind: '60/0', time: Date.parse(date), pushed: 0, parents: [] }];
+      expect(await of2A(story)).toBe(date < '2026' ? 60 : 0);
+    },
+  );
 
   it('stays after a forced push', async () => {
     expect(await of2A(storyOf(['90/0', -1], ['90/0', 2 * (DAY / HOUR), { parents: [0] }]))).toBe(

@@ -7,27 +7,25 @@ import { nameFinder } from '../gradebook/names.ts';
 import type { Student } from '../gradebook/students.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
 import { type Calendar, calendarOf, WITHOUT_DUE_DATE } from './calendar.ts';
+import type { DownloadTimes } from './known-commits.ts';
 
 export interface Schedule {
   /** Returns a list of calendars for each selection that the gradebook may make: one for each lab and due date. */
   calendarsOf(submission: ClassSubmission): readonly (readonly Calendar[])[];
 
   readonly policy: LatePolicy | null;
-  /** See `EarlierDownloads`. */
-  readonly downloadedAt: number | undefined;
+  readonly times: DownloadTimes;
 }
 
 /** The facts that decide which commits are graded. */
-export interface ScheduleSettings {
+export interface ScheduleSettings extends DownloadTimes {
   readonly labs: readonly Lab[];
   /** The course file, with the due dates and the late policy. */
   readonly dates?: Pick<Course, 'file' | 'labs' | 'late'> | undefined;
-  /** The latest time that the instructor has stated for an earlier download of these labs, in milliseconds. */
-  readonly downloadedBefore?: number | undefined;
 }
 
 export function scheduleOf(
-  { labs, dates, downloadedBefore }: ScheduleSettings,
+  { labs, dates, downloadedAt, downloadedBefore }: ScheduleSettings,
   submissions: readonly ClassSubmission[],
 ): Schedule {
   const policy = dates?.late ? { ...dates.late, file: dates.file } : null;
@@ -51,7 +49,7 @@ export function scheduleOf(
         ...ownDates.map(({ deadline }) => [ofClass, calendarOf(deadline, policy)]),
       ];
     });
-  return { calendarsOf, policy, downloadedAt: downloadedBefore };
+  return { calendarsOf, policy, times: { downloadedAt, downloadedBefore } };
 }
 
 /**

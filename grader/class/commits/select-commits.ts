@@ -46,7 +46,7 @@ export function selectCommits(history: History, calendars: readonly Calendar[]):
   );
   const lacksCommitInTime = ({ periodOf, lastState }: Calendar): boolean =>
     lastState !== 'only' &&
-    !history.branch.some((commit) => periodOf(commit.time) === 0 && isUsable(commit));
+    !history.branch.some((commit) => isUsable(commit) && periodOf(commit.time) === 0);
   const isTooShort = history.gap !== undefined && calendars.some(lacksCommitInTime);
   return { ...selection, isTooShort };
 }
@@ -107,7 +107,7 @@ function periodsIn(history: History, { periodOf, lastState }: Calendar): readonl
   ];
   return [
     ...lists.flatMap(inTime).map((commits) => ({ commits, isDisputed })),
-    ...(lastState === 'also' ? [undisputed(branch)] : []),
+    ...(lastState === 'also' ? [branch, ...removed].map(undisputed) : []),
   ];
 }
 

@@ -70,7 +70,9 @@ export const START_LENGTH = 1024;
 
 /** Decompresses data. Other data can follow it. */
 export function inflate(bytes: Buffer, lengthMax: number): Buffer {
-  return inflateOrRefuse(bytes, { maxOutputLength: Math.max(1, lengthMax) });
+  // Most objects are far smaller than the usual block of output.
+  const chunkSize = Math.min(lengthMax + constants.Z_MIN_CHUNK, constants.Z_DEFAULT_CHUNK);
+  return inflateOrRefuse(bytes, { chunkSize, maxOutputLength: Math.max(1, lengthMax) });
 }
 
 /** Decompresses the first bytes of some data, which have the header of an object. */

@@ -31,6 +31,9 @@ const DELTAS_MAX = 4095;
 /** The size of the cache of objects, in bytes. Neighbouring commits share most of their bases. */
 const CACHE_MAX = 32_000_000;
 
+/** The number of bytes that are read at once. A pack has its commits in a row, the newest first. */
+const WINDOW = 16_384;
+
 interface Entry {
   readonly offset: number;
   readonly type: number;
@@ -50,6 +53,8 @@ export class Pack {
   readonly #count: number;
   readonly #cache = new Map<number, GitObject>();
   #cachedBytes = 0;
+  /** The part of the pack that was read last. */
+  #window: { readonly offset: number; readonly bytes: Buffer } = { offset: 0, bytes: Buffer.of() };
 
   /**
    * @param name - The path of the pack and of its index, without the ending.
@@ -63,6 +68,8 @@ export class Pack {
     if (this.#index.toString('hex', 0, 8) !== INDEX_START)
       throw new DamagedRepository(`${name}.idx has an unknown format`);
     this.#count = new Cursor(this.#index, COUNT_AT).number(4);
+    if (IDS_AT + this.#count * idLength > this.#index.length)
+      throw new DamagedRepository(`${name}.idx ends too early`);
   }
 
   /** Returns the offset of an object; `null` if the pack lacks it. */
@@ -70,9 +77,8 @@ export class Pack {
     let [low, high] = [0, this.#count];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      const order = id.compare(
-        new Cursor(this.#index, IDS_AT + middle * id.length).take(id.length),
-      );
+      const start = IDS_AT + middle * this.#idLength;
+      const order = id.compare(this.#index, start, start + this.#idLength);
       if (order === 0) return this.#offsetOf(middle);
       if (order < 0) high = middle;
       else low = middle + 1;
@@ -144,9 +150,13 @@ export class Pack {
 
   #bytesAt(offset: number, length: number): Buffer {
     const isInFile = Number.isSafeInteger(offset) && offset > 0;
-    const bytes = isInFile ? this.#folder.readPart(this.#file, offset, length) : null;
-    if (bytes === null) throw new DamagedRepository(`${this.#file} lacks an object`);
-    return bytes;
+    const at = offset - this.#window.offset;
+    if (isInFile && at >= 0 && at + length <= this.#window.bytes.length)
+      return this.#window.bytes.subarray(at, at + length);
+    const bytes = isInFile && this.#folder.readPart(this.#file, offset, Math.max(length, WINDOW));
+    if (!bytes) throw new DamagedRepository(`${this.#file} lacks an object`);
+    this.#window = { offset, bytes };
+    return bytes.subarray(0, length);
   }
 
   #remember(offset: number, object: GitObject): GitObject {
@@ -155,8 +165,7 @@ export class Pack {
       this.#cachedBytes = 0;
     }
     this.#cache.set(offset, object);
-    // Even a small object keeps a whole block of zlib's output alive.
-    this.#cachedBytes += object.content.buffer.byteLength;
+    this.#cachedBytes += object.content.length;
     return object;
   }
 }

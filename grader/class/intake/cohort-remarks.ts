@@ -29,6 +29,10 @@ export function layoutRemarks(handedIn: HandedInClass): readonly string[] {
       'Counted as one submission, but may hold several students; if so, move them up',
       nested,
     ),
+    ...remark(
+      'Only the last state of these repositories counts, because they are in an archive, or their .git is no folder; unpack or clone them',
+      handedIn.withoutHistory,
+    ),
     ...remark('Ignored, because it is not a submission', ignored),
   ];
 }

@@ -175,7 +175,7 @@ function cohortOf(
     );
     const rows = rowsOf(one);
     const counting = isRepository(one)
-      ? { ...one, storedAttempts: replaced.at(-1)?.attempts ?? [] }
+      ? withStoredAttempts(one, replaced.at(-1))
       : withCountingAttempts(one, isWholeClass ? [] : replaced, source.attempt);
     return {
       ...counting,
@@ -297,6 +297,15 @@ function replacedFinder(
 function shareStudent(one: ClassSubmission, other: ClassSubmission): boolean {
   if (one.match === 'partial' || other.match === 'partial') return false;
   return one.people.some((person) => other.people.some((known) => isSamePerson(person, known)));
+}
+
+function withStoredAttempts(
+  repository: ClassSubmission,
+  earlier: ClassSubmission | undefined,
+): ClassSubmission {
+  return earlier?.isUngraded
+    ? repository
+    : { ...repository, storedAttempts: earlier?.attempts ?? [] };
 }
 
 /**

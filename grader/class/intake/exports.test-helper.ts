@@ -26,7 +26,8 @@ export async function read(folder: string, change: Partial<ClassSource> = {}) {
     ...change,
   });
   const all: unknown[] = [];
-  for (const { attempts, exported: _, canvasFile: __, ...one } of submissions) {
+  for (const { attempts, exported: _, canvasFile: __, ...submission } of submissions) {
+    const { clone: _clone, storedAttempts: _stored, ...one } = submission;
     const { submitted = null, isLate = null } = attempts.at(-1) ?? {};
     const rafts: string[] = [];
     for (const attempt of attempts) {

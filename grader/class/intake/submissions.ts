@@ -58,7 +58,7 @@ export interface ClassSubmission {
   readonly attempts: readonly Attempt[];
   /** Set if its only attempt is the folder of a repository. Its commits are the uploads then. */
   readonly clone?: Clone;
-  /** For a clone in a regrade, the attempts of the earlier grading, with their stored code. */
+  /** For a clone, the attempts of the earlier grading, with their stored code. Absent if that left it ungraded. */
   readonly storedAttempts?: readonly Attempt[];
 }
 
@@ -93,6 +93,8 @@ export interface HandedInClass {
   readonly nested: readonly string[];
   /** The ids of the submissions whose names may be garbled, because a zip has them in an unknown encoding. */
   readonly garbled: readonly string[];
+  /** The names of the repositories whose history is not read, although no platform gives them a time. */
+  readonly withoutHistory: readonly string[];
   /** The name of the list in the export that says who handed in each file; empty if there is none. */
   readonly ownerList: string;
   /** The owners on that list who have several versions of a loose file. */
@@ -153,6 +155,7 @@ export async function findSubmissions(
   const repositories = await repositoriesIn(entries);
   const logins = loginsOf(repositories, earlier);
   const scored = await ownersOfRepositories(scores === null ? [] : repositories, scores ?? []);
+  const withoutHistory: string[] = [];
   const ids = distinctIds([...found.values()].map(({ name }) => idOf(name)));
   const submissions = [...found.values()].map(({ name, people, parts }, at): ClassSubmission => {
     const login = logins.get(name);
@@ -160,6 +163,8 @@ export async function findSubmissions(
     // A platform's time counts for its upload, even if the student has uploaded a whole repository.
     const isUploaded = people.length > 0 || metadata.size > 0;
     const path = isUploaded ? null : clonePathOf(parts);
+    if (!isUploaded && path === null && repositories.some((one) => one.name === name))
+      withoutHistory.push(name);
     return {
       id: ids[at] ?? name,
       people: login === undefined ? people : [{ login }],
@@ -176,7 +181,8 @@ export async function findSubmissions(
   const guessedPlace = isGuessed ? pathParts.join('/') : '';
   const { list: ownerList = '', repeaters = [] } = owned ?? {};
   const rows = [...metadata.values()].flatMap(({ dues }) => dues);
-  return { submissions, rows, ignored, guessedPlace, nested, garbled, ownerList, repeaters, close };
+  const layout = { ignored, guessedPlace, nested, garbled, withoutHistory };
+  return { submissions, rows, ...layout, ownerList, repeaters, close };
 }
 
 /** True for a clone, and for a repository of an earlier grading that the new download lacks. */
