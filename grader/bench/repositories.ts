@@ -24,10 +24,10 @@ export async function* measureRepositories(students: number): AsyncGenerator<str
   await costIn(inKit('.'), ['kit', 'students', '--out', work]);
   const onlyRaft = (path: string): boolean => !/\.(test|test-helper)\.ts$/.test(path);
   cpSync(inKit('reference'), join(work, 'skeleton'), { recursive: true, filter: onlyRaft });
+  const files = await gradeCopies(work, students);
   for (const length of HISTORY_LENGTHS) {
     const clone = await cloneWithHistory(work, length);
-    const files = await gradeCopies(clone, students, (path) => !path.endsWith('.git'));
-    const repositories = await gradeCopies(clone, students, () => true);
+    const repositories = await gradeCopies(clone, students);
     const seconds = `${repositories.toFixed(1)} s / ${files.toFixed(1)} s`;
     yield line(
       repositories / files,
@@ -62,17 +62,13 @@ async function cloneWithHistory(work: string, length: number): Promise<string> {
   return clone;
 }
 
-/** Grades a class of copies of the clone, and returns the processor time in seconds. */
-async function gradeCopies(
-  clone: string,
-  students: number,
-  filter: (path: string) => boolean,
-): Promise<number> {
+/** Grades a class of copies of a folder, and returns the processor time in seconds. */
+async function gradeCopies(folder: string, students: number): Promise<number> {
   const term = temporaryFolder();
   mkdirSync(join(term, 'download'));
   writeFileSync(join(term, 'course.yaml'), COURSE);
   for (let at = 1; at <= students; at += 1)
-    cpSync(clone, join(term, 'download', `student${at}`), { recursive: true, filter });
+    cpSync(folder, join(term, 'download', `student${at}`), { recursive: true });
   const tests = ['--scenario', '2A.1', '--seeds', '1', '--seed', '1', '--sandbox', 'process'];
   const args = [resolve(inKit(COMMAND)), 'class', 'grade', 'download', ...tests];
   const { processor, failed, output } = await costOf(process.execPath, args, term);

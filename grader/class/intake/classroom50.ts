@@ -8,7 +8,6 @@
 import papa from 'papaparse';
 import { decodeText } from '../../base/decode.ts';
 import type { Person } from '../formats/person.ts';
-import { grouped } from '../lists/match-rows.ts';
 import type { ClassEntry } from './class-entries.ts';
 import { openClass } from './find-class.ts';
 import { defined } from './people.ts';
@@ -75,15 +74,15 @@ export async function ownersOfRepositories(
   repositories: readonly ClassEntry[],
   rows: readonly ScoreRow[],
 ): Promise<ReadonlyMap<string, RepositoryOwners>> {
-  const rowsOf = grouped(rows, ({ owner }) => [owner]);
+  const byOwner = Map.groupBy(rows, ({ owner }) => owner);
   const names = repositories.map(({ name }) => name.toLowerCase());
-  const prefix = commonPrefix(names, (owner) => rowsOf(owner).length > 0 || TEAM.test(owner));
+  const prefix = commonPrefix(names, (owner) => byOwner.has(owner) || TEAM.test(owner));
   const owners = new Map<string, RepositoryOwners>();
   const hasGroups = rows.some(({ isShared }) => isShared);
   for (const repository of repositories) {
     if (prefix === null || !repository.name.toLowerCase().startsWith(prefix)) continue;
     const owner = repository.name.slice(prefix.length).toLowerCase();
-    const own = rowsOf(owner);
+    const own = byOwner.get(owner) ?? [];
     const isCollected = own.some(({ isShared, tag }) => isShared || tag !== '');
     const isTeam = own.length === 0 && TEAM.test(owner);
     const isUnknown = !isCollected && (isTeam || hasGroups || (await isOfGroup(repository)));
@@ -106,9 +105,9 @@ function commonPrefix(names: readonly string[], isOwner: (end: string) => boolea
       .map(({ index }) => name.slice(0, index + 1))
       .filter((prefix) => isOwner(name.slice(prefix.length))),
   );
-  const uses = grouped(prefixes, (prefix) => [prefix]);
-  const [best = null] = [...new Set(prefixes)].sort(
-    (one, other) => uses(other).length - uses(one).length || one.length - other.length,
+  const [[best] = [null]] = [...Map.groupBy(prefixes, (prefix) => prefix)].sort(
+    ([one, uses], [other, otherUses]) =>
+      otherUses.length - uses.length || one.length - other.length,
   );
   return best;
 }

@@ -1,0 +1,55 @@
+/** Recognizes the repositories in a class, and reads the logins in their names. */
+import { existsSync, lstatSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { isIgnored } from '../../sandbox/compile/import-rules.ts';
+import type { Person } from '../formats/person.ts';
+import type { Part } from './attempts.ts';
+import type { ClassEntry } from './class-entries.ts';
+
+/** Returns the folder of an upload that is a repository on the disk; `null` for any other. */
+export function clonePathOf([part, other]: readonly Part[]): string | null {
+  const path = other === undefined ? part?.entry.path : undefined;
+  if (path === undefined || !existsSync(join(path, '.git'))) return null;
+  // A link or a file in the place of `.git` can lead to the history of another student.
+  return lstatSync(join(path, '.git')).isDirectory() ? realpathSync(path) : null;
+}
+
+/** Returns the folders that have a `.git`, on the disk or in an archive. */
+export async function repositoriesIn(
+  entries: readonly ClassEntry[],
+): Promise<readonly ClassEntry[]> {
+  const repositories: ClassEntry[] = [];
+  for (const entry of entries) {
+    if (!entry.isFolder || isIgnored(entry.name)) continue;
+    const inner = await entry.open().catch(() => null);
+    if (inner?.entries.some(({ name }) => name === '.git') === true) repositories.push(entry);
+  }
+  return repositories;
+}
+
+/**
+ * Returns the GitHub logins by repository name. Classroom 50 and GitHub Classroom name each repository with a common
+ * prefix and the login, as in `lab-raft-octocat`.
+ *
+ * @param earlier - Earlier submissions. Their repositories have the same prefix.
+ */
+export function loginsOf(
+  repositories: readonly ClassEntry[],
+  earlier: readonly { readonly id: string; readonly people: readonly Person[] }[],
+): ReadonlyMap<string, string> {
+  const names = repositories.map(({ name }) => name);
+  const known = earlier.filter(({ id, people }) => id.endsWith(`-${people[0]?.login}`));
+  const all = [...names, ...known.map(({ id }) => id)];
+  const start = commonStart(all, '-');
+  if (start === 0 || all.length < 2) return new Map();
+  return new Map(names.map((name) => [name, name.slice(start)]));
+}
+
+/** Returns the length of the longest start that all names share, and that ends with the separator. */
+export function commonStart([first = '', ...others]: readonly string[], separator: string): number {
+  let start = first.lastIndexOf(separator) + 1;
+  while (start > 0 && !others.every((name) => name.startsWith(first.slice(0, start)))) {
+    start = first.slice(0, start - 1).lastIndexOf(separator) + 1;
+  }
+  return start;
+}
