@@ -19,7 +19,7 @@ import { MachineError } from '../sandbox/launch/machine-fault.ts';
 import { ClassError } from './class-error.ts';
 import type { ClassOpening } from './commits/grade-repository.ts';
 import { commitLines } from './commits/remarks.ts';
-import { type Schedule, type ScheduleSettings, scheduleOf } from './commits/schedule.ts';
+import { type CommitSchedule, type ScheduleSettings, scheduleOf } from './commits/schedule.ts';
 import { ResultsDirectory } from './directory.ts';
 import { EARLIER_FILE, rememberEarlierClasses } from './earlier-classes.ts';
 import { owning } from './folder-lock.ts';
@@ -323,7 +323,7 @@ async function gradeAll(
     readonly waiting: readonly ClassSubmission[];
     readonly total: number;
     readonly known: KnownCode;
-    readonly schedule: Schedule;
+    readonly schedule: CommitSchedule;
   },
 ): Promise<Pick<ClassOutcome, 'faults' | 'postponed'>> {
   const { now, print } = grading;

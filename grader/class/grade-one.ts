@@ -14,7 +14,7 @@ import type { SandboxLevel } from '../sandbox/launch/level.ts';
 import { blameMachine } from '../sandbox/launch/machine-fault.ts';
 import { commitFacts, commitNotes, gradeRepository } from './commits/grade-repository.ts';
 import { type History, shortId } from './commits/history.ts';
-import type { Schedule } from './commits/schedule.ts';
+import type { CommitSchedule } from './commits/schedule.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import {
   attemptFolder,
@@ -67,7 +67,7 @@ export interface KnownCode {
 
 interface SubmissionTask {
   readonly submission: ClassSubmission;
-  readonly schedule: Schedule;
+  readonly schedule: CommitSchedule;
   readonly jobs: number;
   readonly known: KnownCode;
 }

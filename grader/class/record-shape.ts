@@ -44,6 +44,7 @@ const HISTORY = v.object({
   branch: COMMITS,
   removed: v.array(COMMITS),
   gap: optional(v.picklist(GAPS)),
+  hasOtherCheckout: mark,
 });
 
 export const RECORD_SHAPE = v.object({

@@ -1,9 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { labs } from '../../../labs/index.ts';
-import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
-import { resultWithoutRun } from '../../run/verdict.ts';
+import { sum } from '../../base/sum.ts';
+import { nth, resultsWith } from '../commits/results.test-helper.ts';
 import { gradescope } from '../formats/gradescope.ts';
 import { accountsFor, POLICY } from '../gradebook/accounts.test-helper.ts';
 import { scaledGrade } from '../gradebook/scale.ts';
@@ -50,19 +49,10 @@ function scorerOf(rules: Partial<ScoreRules>, submission: Submission = {}, ids =
 const scoreOf = (...args: Parameters<typeof scorerOf>) =>
   scorerOf(...args).scoreOf((args[2] ?? ['2A']).map((id) => ({ id, points: 100, earned: 100 })));
 
-function resultsWith(passed: number) {
-  const grades = labs[0].scenarios.map((one, at) =>
-    gradeScenario(one, [
-      resultWithoutRun({ scenario: one.id, seed: 1 }, at < passed ? 'passed' : 'no progress', ''),
-    ]),
-  );
-  return gradeAll('ada', 1, [gradeLab(labs[0], grades)]);
-}
-
 it("equals the gradebook's grade for Gradescope's export, for each member of a group", async () => {
   const extension = fc.constantFrom(0, 0, 2);
   const inputs = fc.record({
-    passed: fc.integer({ min: 1, max: 41 }),
+    passed: fc.integer({ min: 1, max: 10 }),
     minutes: fc.oneof(fc.integer({ min: -2, max: 20 }), fc.integer({ min: 0, max: 8 * DAY })),
     late: fc.record({
       graceMinutes: fc.constantFrom(0, 15),
@@ -84,7 +74,7 @@ it("equals the gradebook's grade for Gradescope's export, for each member of a g
       members.map(({ name, onGradescope }) => [name, onGradescope * DAY]),
     );
     const policy = { ...POLICY, ...late, extensions };
-    const results = resultsWith(passed);
+    const results = resultsWith('2A', 10 * passed);
     const gradesWith = (rules: Partial<ScoreRules>) => {
       const final = scorerOf({ points: 20, ...rules }, { minutes, users }).scoreOf(results.labs);
       const context = { folder: '', now: '', environment: {}, audience: 'after', final } as const;
@@ -98,16 +88,16 @@ it("equals the gradebook's grade for Gradescope's export, for each member of a g
         ':created_at': after(minutes),
         ':results': document,
       };
-      const [{ people, submitted, dues }] = readGradescope(
-        stringify({ submission_1: fields }),
-      ).values();
+      const { people, submitted, dues } = nth([
+        ...readGradescope(stringify({ submission_1: fields })).values(),
+      ]);
       const upload = { ...stored('ada', results), people, submitted, listed: dues };
       const accounts = accountsFor([[upload]], { policy, due: DUE });
       const inBook = accounts.map(({ labs: [lab] }) => scaledGrade(lab as never, 20));
       return {
         score: document.score,
         inBook,
-        percents: accounts.map(({ labs: [lab] }) => lab.percent),
+        percents: accounts.map(({ labs: [lab] }) => lab?.percent),
       };
     };
     if (new Set(gradesWith({ late: null }).percents).size > 1) {
@@ -131,8 +121,8 @@ it('tells the student each step, and scales the tests too', () => {
     'Your grade: 16 of 20 points',
   ]);
   const context = { folder: '', now: '', environment: {}, audience: 'after', final } as const;
-  const { tests } = JSON.parse(gradescope(resultsWith(41), context));
-  expect(tests.reduce((sum, test) => sum + test.max_score, 0)).toBeCloseTo(20);
+  const { tests } = JSON.parse(gradescope(resultsWith('2A', 100), context));
+  expect(sum(tests.map((test: { max_score: number }) => test.max_score))).toBeCloseTo(20);
 });
 
 it.each([

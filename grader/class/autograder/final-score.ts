@@ -27,7 +27,7 @@ import { scaledGrade } from '../gradebook/scale.ts';
 import type { StudentWork } from '../gradebook/students.ts';
 import { shownName } from '../intake/unreadable.ts';
 import { deductsByItself, type ScoreRules } from './score-rules.ts';
-import type { Member, SubmissionMetadata } from './submission-metadata.ts';
+import type { SubmissionMetadata, Submitter } from './submission-metadata.ts';
 
 /** The points of a lab before the penalty. */
 export type LabPoints = Pick<LabGrade, 'id' | 'earned' | 'points'>;
@@ -110,7 +110,7 @@ export class FinalScorer {
   /** Returns the labs of one member after the penalty. Their steps are only those of the late days. */
   #accountsOf(
     labs: readonly LabPoints[],
-    member: Member | undefined,
+    member: Submitter | undefined,
     dates: DueDates = this.#dates,
   ): readonly LabAccount[] {
     const { late, labs: rulesOfLabs } = this.#rules;
@@ -190,7 +190,7 @@ function missingDueDate(lab: string): never {
 }
 
 /** Finds a member's extension in the course file, by the rules of the gradebook for names. */
-function extensionOf({ person }: Member, lab: string, policy: LatePolicy): Extension | null {
+function extensionOf({ person }: Submitter, lab: string, policy: LatePolicy): Extension | null {
   const find = nameFinder([{ id: person.email ?? '', person, works: [] }]);
   const [, byLab] =
     Object.entries(policy.extensions ?? {}).find(

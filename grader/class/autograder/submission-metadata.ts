@@ -11,10 +11,10 @@ export interface SubmissionMetadata {
   readonly due: string | null;
   /** The points of the assignment, including those that tutors give. */
   readonly totalPoints: number | null;
-  readonly members: readonly Member[];
+  readonly members: readonly Submitter[];
 }
 
-export interface Member {
+export interface Submitter {
   readonly person: Person;
   /** The student's due date, after an extension on Gradescope. */
   readonly due: string | null;

@@ -54,7 +54,7 @@ class CommitSource {
   /** The attempts of the earlier grading, and its history. */
   readonly #stored: readonly Attempt[];
   readonly #before: History | undefined;
-  /** The repaired code, by the hash of the student's code. A repair holds for each commit with that code. */
+  /** The repaired code, by its `original`. A repair holds for each commit with that code. */
   readonly #repairs = new Map<string, Openable>();
   readonly #opened = new Map<string, OpenSubmission | null>();
 
@@ -78,12 +78,13 @@ class CommitSource {
     const log = await this.#readLog(start, clone.tags);
     const before = this.#before ?? (storedAttempts?.length === 0 ? NO_COMMITS : null);
     const history = joinHistories(log, before, { ...times, calendars });
-    const original = log.checkedOut && (await this.#findRepair(log.checkedOut));
-    if (log.checkedOut === null || original === null) return history;
-    const { id } = log.checkedOut;
-    const listed = commitsIn(history).find((commit) => commit.id === id);
+    const { checkedOut } = log;
+    if (checkedOut === null) return history;
+    const original = await this.#findRepair(checkedOut);
+    const listed = commitsIn(history).find(({ id }) => id === checkedOut.id);
+    if (original === null) return listed ? history : { ...history, hasOtherCheckout: true };
     if (listed !== undefined) return withCommit(history, { ...listed, original });
-    return { ...history, removed: [...history.removed, [{ ...log.checkedOut, original }]] };
+    return { ...history, removed: [...history.removed, [{ ...checkedOut, original }]] };
   }
 
   /** Returns the code that is graded for a commit; `null` if it cannot be had. */
@@ -100,7 +101,10 @@ class CommitSource {
     return stored ? { open: await this.#openFiles(stored) } : null;
   }
 
-  /** Returns the history of a repository that the download lacks. The results have no code of most commits that do not load. */
+  /**
+   * Returns the history of a repository that the download lacks. It leaves out the commits that do not load, unless the
+   * results have their code.
+   */
   #storedHistory(): History {
     const { branch, ...others } = this.#before ?? NO_COMMITS;
     const canCount = (commit: Commit): boolean =>
@@ -119,15 +123,17 @@ class CommitSource {
     }
   }
 
-  /** Compares the files of the clone with their commit. If they are a repair, returns the hash of the commit's code. */
+  /** Compares the files of the clone with their commit. If they are a repair, returns its `original`. */
   async #findRepair(checkedOut: Commit): Promise<string | null> {
     const [files] = this.#submission.attempts;
     const committed = await this.#openInClone(checkedOut);
     if (files === undefined || committed === null) return null;
     const changed = await this.#openFiles(files);
     if (changed.code.size === 0 || haveSameCode(committed, changed)) return null;
-    this.#repairs.set(committed.hash, files);
-    return committed.hash;
+    // Commits without a Raft can have the same hash and different files.
+    const original = committed.problem === null ? committed.hash : checkedOut.id;
+    this.#repairs.set(original, files);
+    return original;
   }
 
   async #openInClone({ id }: Commit): Promise<OpenSubmission | null> {

@@ -22,7 +22,7 @@ export interface ExaminedRepository {
   readonly selected: readonly SelectedCommit[];
 }
 
-/** @param selections - The calendars for each selection that the gradebook may make, see `Schedule`. */
+/** @param selections - The calendars for each selection that the gradebook may make, see `CommitSchedule`. */
 export async function examineCommits(
   unexamined: History,
   selections: readonly (readonly Calendar[])[],

@@ -12,13 +12,19 @@ import { codeHashOf } from '../uploads/upload-history.ts';
 import type { UploadFacts } from '../uploads/uploads.ts';
 import { withCommitSource } from './commit-source.ts';
 import { type ExaminedRepository, examineCommits } from './examine-commits.ts';
-import { type Commit, commitsIn, describeGraded, type History, type Outcome } from './history.ts';
-import type { Schedule } from './schedule.ts';
+import {
+  type Commit,
+  type CommitOutcome,
+  commitsIn,
+  describeGraded,
+  type History,
+} from './history.ts';
+import type { CommitSchedule } from './schedule.ts';
 import { describeStandIn, type SelectedCommit } from './select-commits.ts';
 
 /** Everything that is needed to open the submissions of a class. */
 export interface ClassOpening {
-  readonly schedule: Schedule;
+  readonly schedule: CommitSchedule;
   readonly opener: OpeningOptions;
 }
 
@@ -41,7 +47,7 @@ export async function gradeRepository<Graded extends { readonly grade: Grade }>(
   grade: (open: OpenSubmission) => Promise<Graded>,
 ): Promise<GradedRepository<Graded>> {
   const byCode = new Map<string, Graded>();
-  const judge = async (open: OpenSubmission): Promise<Outcome> => {
+  const judge = async (open: OpenSubmission): Promise<CommitOutcome> => {
     const graded = await grade(open);
     byCode.set(open.hash, graded);
     return outcomeOf(graded.grade, open);
@@ -61,12 +67,12 @@ export async function gradeRepository<Graded extends { readonly grade: Grade }>(
 function examineRepository(
   submission: ClassSubmission,
   { schedule, opener }: ClassOpening,
-  judge: (open: OpenSubmission) => Promise<Outcome>,
+  judge: (open: OpenSubmission) => Promise<CommitOutcome>,
 ): Promise<ExaminedRepository> {
   return withCommitSource(submission, opener, async (source) => {
     const selections = schedule.calendarsOf(submission);
     const history = await source.readHistory(selections.flat(), schedule.times);
-    const outcomes = new Map<string, Outcome>();
+    const outcomes = new Map<string, CommitOutcome>();
     const skeletons = new Map<string, OpenSubmission>();
     const examined = await examineCommits(history, selections, async (commit) => {
       const found = await source.open(commit);
@@ -90,7 +96,7 @@ function examineRepository(
   });
 }
 
-function outcomeOf({ earned, points, labs }: Grade, { problem }: OpenSubmission): Outcome {
+function outcomeOf({ earned, points, labs }: Grade, { problem }: OpenSubmission): CommitOutcome {
   if (earned >= points) return 'full';
   const isBroken = problem !== null || labs.some((lab) => unplayable({ labs: [lab] }) !== null);
   return isBroken ? 'broken' : 'loads';
@@ -101,7 +107,7 @@ function pointsKept(
   { earned, points }: Grade,
   time: string,
   submission: ClassSubmission,
-  { policy, calendarsOf }: Schedule,
+  { policy, calendarsOf }: CommitSchedule,
 ): number {
   if (policy === null) return earned;
   const calendars = calendarsOf(submission).flat();
@@ -148,7 +154,7 @@ async function examineKnown(
   known: readonly Commit[],
 ): Promise<ExaminedRepository | null> {
   const outcomes = new Map(known.map(({ code, outcome }) => [code, outcome]));
-  const judge = async ({ hash }: OpenSubmission): Promise<Outcome> => {
+  const judge = async ({ hash }: OpenSubmission): Promise<CommitOutcome> => {
     const outcome = outcomes.get(hash);
     if (outcome === undefined) throw new NewCode();
     return outcome;

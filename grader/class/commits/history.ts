@@ -18,7 +18,7 @@ export interface DatedCommit {
  */
 export const OUTCOMES = ['full', 'loads', 'broken', 'untouched'] as const;
 
-export type Outcome = (typeof OUTCOMES)[number];
+export type CommitOutcome = (typeof OUTCOMES)[number];
 
 export interface Commit extends DatedCommit {
   /** The time of a download that lacked the commit, although the commit claims to be older. */
@@ -27,8 +27,8 @@ export interface Commit extends DatedCommit {
   readonly ancestorTime?: string;
   /** The hash of its code. Only a commit that was examined has this field and the next. */
   readonly code?: string;
-  readonly outcome?: Outcome;
-  /** The hash of the student's own code, if `code` is that of the instructor's repair. */
+  readonly outcome?: CommitOutcome;
+  /** Set if the instructor has repaired it: the hash of the student's own code, or without a Raft the commit's id. */
   readonly original?: string;
 }
 
@@ -49,6 +49,8 @@ export interface History {
    */
   readonly removed: readonly (readonly Commit[])[];
   readonly gap?: Gap;
+  /** Set if the commit that is checked out is from another branch. */
+  readonly hasOtherCheckout?: true;
 }
 
 export function commitsIn({ branch, removed }: History): readonly Commit[] {

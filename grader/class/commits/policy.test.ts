@@ -1,39 +1,25 @@
 /** The choice of commits, from two downloads to the gradebook. `repositories.exam.test.ts` does this with real Git. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { labs } from '../../../labs/index.ts';
 import type { CourseLatePolicy } from '../../grade/course/course.ts';
-import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
-import { resultWithoutRun } from '../../run/verdict.ts';
+import type { Grade } from '../../run/points.ts';
 import type { LabAccount } from '../gradebook/account.ts';
 import { POLICY } from '../gradebook/accounts.test-helper.ts';
 import { computeAccounts } from '../gradebook/compute-accounts.ts';
 import { Facts } from '../gradebook/facts.ts';
 import type { GitLog } from '../intake/reader-tasks.ts';
 import { stored } from '../samples.test-helper.ts';
-import { examineCommits } from './examine-commits.ts';
-import type { History } from './history.ts';
+import { type ExaminedRepository, examineCommits } from './examine-commits.ts';
 import { joinHistories, NO_COMMITS } from './known-commits.ts';
+import { nth, resultsWith } from './results.test-helper.ts';
 import { scheduleOf } from './schedule.ts';
 import * as term from './story.test-helper.ts';
-import { DAY, DUE, HOUR, LABS, type LabId, type StoryCommit } from './story.test-helper.ts';
+import { DAY, DUE, HOUR, iso, LABS, type StoryCommit, type TermLab } from './story.test-helper.ts';
 
 /** A kind such as `60/20` has these points in the two labs. */
-function pointsOf(kind: string, lab: LabId): number | null {
+function pointsOf(kind: string, lab: TermLab): number | null {
   return kind.includes('/') ? Number(kind.split('/')[LABS.indexOf(lab)]) : null;
 }
-
-function resultsWith(lab: LabId, points: number) {
-  const whole = labs.find(({ id }) => id === lab);
-  const scenarios = whole.scenarios.slice(0, 10).map((one) => ({ ...one, points: 10 }));
-  const grades = scenarios.map((one, at) => {
-    const verdict = at < points / 10 ? 'passed' : 'no progress';
-    return gradeScenario(one, [resultWithoutRun({ scenario: one.id, seed: 1 }, verdict, '')]);
-  });
-  return gradeAll('ada', 1, [gradeLab({ ...whole, scenarios }, grades)]);
-}
-
-const iso = (time: number) => new Date(time).toISOString().replace('.000', '');
 
 interface Rules {
   readonly late?: Partial<CourseLatePolicy> | null;
@@ -49,7 +35,7 @@ function policyOf({ late = {} }: Rules) {
 /** Grades both downloads of a lab. `depth` makes the clones shallow. */
 async function gradingOf(
   story: readonly StoryCommit[],
-  lab: LabId,
+  lab: TermLab,
   rules: Rules & { depth?: number },
 ) {
   const due = rules.hasDueDates === false ? null : iso(DUE[lab]);
@@ -58,24 +44,25 @@ async function gradingOf(
   const selections = scheduleOf({ labs: [{ id: lab }], dates } as never, [submission]).calendarsOf(
     submission,
   );
-  let [history, selected, downloadedAt] = [NO_COMMITS as History, [], undefined];
+  let last: ExaminedRepository = { history: NO_COMMITS, selected: [] };
+  let downloadedAt: number | undefined;
   const examined = new Set<string>();
   for (const time of rules.isReversed
     ? term.downloadsOf(lab).toReversed()
     : term.downloadsOf(lab)) {
     const all = term
       .branchAt(story, time)
-      .map((at) => ({ id: `${at}`, time: iso(story[at].time) }));
+      .map((at) => ({ id: `${at}`, time: iso(nth(story, at).time) }));
     const branch = all.slice(0, rules.depth);
     const gap = branch.length < all.length ? 'shallow' : null;
     const log: GitLog = { branch, gap, checkedOut: null, tagged: [] };
-    const joined = joinHistories(log, history, {
+    const joined = joinHistories(log, last.history, {
       downloadedAt: time,
       downloadedBefore: downloadedAt,
       calendars: selections.flat(),
     });
-    ({ history, selected } = await examineCommits(joined, selections, async ({ id }) => {
-      const { kind } = story[Number(id)];
+    last = await examineCommits(joined, selections, async ({ id }) => {
+      const { kind } = nth(story, Number(id));
       const unusable = kind === 'skeleton' ? 'untouched' : 'broken';
       const points = pointsOf(kind, lab);
       examined.add(kind);
@@ -83,14 +70,14 @@ async function gradingOf(
         code: kind,
         outcome: points === null ? unusable : points === 100 ? 'full' : 'loads',
       };
-    }));
+    });
     downloadedAt = Math.max(time, downloadedAt ?? 0);
   }
-  const [first, ...otherAttempts] = selected.map(({ commit: { id, code, time } }) => ({
+  const [first, ...otherAttempts] = last.selected.map(({ commit: { id, code = '', time } }) => ({
     ...stored('ada', resultsWith(lab, pointsOf(code, lab) ?? 0)),
     ...{ hash: code, commit: id, submitted: time },
   }));
-  const submissions = [{ ...first, history, otherAttempts }];
+  const submissions = [{ ...first, history: last.history, otherAttempts }];
   return {
     path: lab,
     labs: [lab],
@@ -110,11 +97,11 @@ async function labsOf(
 ) {
   const gradings = await Promise.all(LABS.map((lab) => gradingOf(story, lab, rules)));
   const dues = LABS.map((id) => ({ id, due: later.hasDueDates === false ? null : iso(DUE[id]) }));
-  const course = { course: { labs: dues, columns: [] }, rescore: (results) => results };
+  const course = { course: { labs: dues, columns: [] }, rescore: (results: Grade) => results };
   const book = { gradings, selected: LABS, policy: policyOf(later), course, due: undefined };
   const others = { lists: [], corrections: [], now: Infinity, safetyCap: null, audience: 'staff' };
   const { accounts } = computeAccounts({ ...book, ...others } as never, new Facts());
-  return Object.assign([...accounts[0].labs], { examined: [...gradings[0].examined] });
+  return Object.assign([...nth(accounts).labs], { examined: [...nth(gradings).examined] });
 }
 
 /** Each push has its kind, its hours after the due date of lab 2A, and further fields. */
@@ -152,7 +139,7 @@ it('gives the grades of the model, and has a doubt only if a false date raises t
 });
 
 describe('the commit that counts', () => {
-  const of2A = async (...args: Parameters<typeof labsOf>) => outcome((await labsOf(...args))[0]);
+  const of2A = async (...args: Parameters<typeof labsOf>) => outcome(nth(await labsOf(...args)));
 
   it('is the last one in time, even if an earlier one was better', async () => {
     expect(await of2A(storyOf(['100/0', -5], ['60/0', -1]))).toBe(60);
@@ -160,8 +147,8 @@ describe('the commit that counts', () => {
 
   it('is the newest one that loads, and the student reads why', async () => {
     const [lab] = await labsOf(storyOf(['100/0', -9], ['60/0', -5], ['broken', -1]));
-    expect(lab.points).toBe(60);
-    expect(lab.steps[0].text).toBe(
+    expect(lab?.points).toBe(60);
+    expect(lab?.steps[0]?.text).toBe(
       'The points are those of commit 2 of 2026-11-30T18:00:00Z. The later commit 3 does not load.',
     );
   });
@@ -199,7 +186,7 @@ describe('the commit that counts', () => {
   it('is in doubt if a later extension selects one that was not graded', async () => {
     const later = { late: { extensions: { ada: 2 } } };
     const [lab] = await labsOf(storyOf(['60/0', -1], ['100/0', 80]), {}, later);
-    expect(lab.points).toMatchObject({ remedy: expect.stringContaining('class grade') });
+    expect(lab?.points).toMatchObject({ remedy: expect.stringContaining('class grade') });
     expect(await of2A(storyOf(['60/0', -1], ['100/0', 80]), later)).toBe(80);
     expect(await of2A(storyOf(['100/0', -1], ['60/0', 30]), {}, later)).toBe(100);
   });
@@ -214,7 +201,7 @@ describe('the commit that counts', () => {
 
   it('is in doubt if a shallow clone lacks it', async () => {
     const [lab] = await labsOf(storyOf(['60/0', -9], ['broken', -1], ['70/0', 30]), { depth: 1 });
-    expect(lab.points).toMatchObject({ remedy: expect.stringContaining('git fetch --unshallow') });
+    expect(lab?.points).toMatchObject({ remedy: expect.stringContaining('git fetch --unshallow') });
     expect(await of2A(storyOf(['60/0', -9], ['70/0', -1]), { depth: 1 })).toBe(70);
   });
 

@@ -22,6 +22,9 @@ export function concernsAboutCommits({ history, commit }: SubmissionRecord): rea
   const concerns = [
     history.gap !== undefined && GAP_TEXTS[history.gap],
     examined.some(({ original }) => original) && 'uncommitted changes count as your repair',
+    commitsIn(history).some(({ original, outcome }) => original && !outcome) &&
+      'your repair is of a commit that does not count; check out one that does, and repair that',
+    history.hasOtherCheckout && 'another branch is checked out, but the default branch counts',
     hasLaterBroken && 'an earlier commit counts, and a later one does not load',
     isRemoved && 'the graded commit is no longer on the default branch',
     examined.some(({ lackedAt }) => lackedAt) &&

@@ -10,14 +10,13 @@ import { labs } from '../../../labs/index.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import { git, RAFTS, writeRepository } from './repository.test-helper.ts';
+import { nth } from './results.test-helper.ts';
 import * as stories from './story.test-helper.ts';
-import { DUE, LABS, type StoryCommit } from './story.test-helper.ts';
+import { DUE, iso, LABS, type StoryCommit } from './story.test-helper.ts';
 
-const KINDS = ['broken', 'idle', 'unsafe', 'electing', 'correct'];
+const KINDS = ['broken', 'idle', 'unsafe', 'electing', 'correct'] as const;
 const SCENARIOS = ['2A.1', '2A.11', '2B.1'];
 const GROUPS = 8;
-
-const iso = (time: number): string => new Date(time).toISOString().replace('.000', '');
 
 /** Each repository is that of two partners, such as `a3` and `b3`. Only the second can have an extension. */
 const extensionOf = (login: string): number =>
@@ -28,7 +27,7 @@ const LOGINS = Array.from({ length: GROUPS }, (_, group) => membersOf(group)).fl
 function newTerm(budgetDays: number): string {
   const term = newFolder();
   const rules = LABS.map((id) => {
-    const all = labs.find((lab) => lab.id === id).scenarios.map((one) => one.id);
+    const all = nth(labs.filter((lab) => lab.id === id)).scenarios.map((one) => one.id);
     return [id, { due: iso(DUE[id]), drop: all.filter((one) => !SCENARIOS.includes(one)) }];
   });
   const extensions = Object.fromEntries(
@@ -52,7 +51,10 @@ async function raftLab(cwd: string, line: string) {
 const QUICK = '--seed 1 --seeds 1 --traces 1 --sandbox none';
 
 function rowsIn(file: string): Record<string, string>[] {
-  return papa.parse(readFileSync(file, 'utf8'), { header: true, skipEmptyLines: true }).data;
+  return papa.parse<Record<string, string>>(readFileSync(file, 'utf8'), {
+    header: true,
+    skipEmptyLines: true,
+  }).data;
 }
 
 /** Grades each kind of Raft by itself, without any history. */
@@ -64,7 +66,7 @@ async function measurePoints(): Promise<stories.ModelRules['pointsOf']> {
       writeFileSync(join(term, `kinds/student${at}`, path), text);
     }
   }
-  const points = {};
+  const points = { '2A': [0], '2B': [0] };
   for (const lab of LABS) {
     await raftLab(term, `class grade kinds --lab ${lab} ${QUICK}`);
     points[lab] = rowsIn(join(term, `results-${lab}/grades.csv`)).map(({ earned }) =>
@@ -75,7 +77,9 @@ async function measurePoints(): Promise<stories.ModelRules['pointsOf']> {
     [100, 100],
     [0, 100],
   ]);
-  return (kind, lab) => (KINDS.indexOf(kind) > 0 ? points[lab][KINDS.indexOf(kind)] : null);
+  const loading: readonly string[] = KINDS.slice(1);
+  return (kind, lab) =>
+    loading.includes(kind) ? nth(points[lab], loading.indexOf(kind) + 1) : null;
 }
 
 /** Returns a function that clones each repository as it was at some time, as Classroom 50 does. */
@@ -84,13 +88,13 @@ function serve(all: readonly (readonly StoryCommit[])[]): (folder: string, time:
     const origin = newFolder();
     const commits = story.map(({ kind, time, parents }, at) => ({
       ...{ time: iso(time), parents },
-      files: { ...RAFTS[kind], 'NOTES.md': `${at}` },
+      files: { ...RAFTS[kind as keyof typeof RAFTS], 'NOTES.md': `${at}` },
     }));
     return { origin, story, ids: writeRepository(origin, commits) };
   });
   return (folder, time) => {
     for (const [group, { origin, story, ids }] of origins.entries()) {
-      git(origin, `update-ref refs/heads/main ${ids[stories.branchAt(story, time)[0]]}`);
+      git(origin, `update-ref refs/heads/main ${ids[nth(stories.branchAt(story, time))]}`);
       git(origin, ['clone', '--quiet', '--no-local', '.', join(folder, `cs520-raft-a${group}`)]);
     }
     const rows = all.flatMap((_, group) => membersOf(group).map((login) => `${login},,a${group}`));
@@ -132,7 +136,7 @@ it.each(shard([0, 3], []))(
     await fc.assert(property, {
       numRuns: 1,
       endOnFailure: true,
-      seed: fc.readConfigureGlobal().seed + budgetDays,
+      seed: (fc.readConfigureGlobal().seed ?? 0) + budgetDays,
     });
   },
   LONG_MS,

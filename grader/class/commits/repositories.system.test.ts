@@ -10,21 +10,27 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
 import { buildPrograms } from '../../grade/build.ts';
+import { parseCourse } from '../../grade/course/read.ts';
 import { ResultsDirectory } from '../directory.ts';
 import { type ClassGrading, gradeClass, outcomeIfUnchanged } from '../grade-class.ts';
-import { POLICY } from '../gradebook/accounts.test-helper.ts';
 import { gradingOf, newFolder } from '../samples.test-helper.ts';
-import { git, RAFTS, writeRepository } from './repository.test-helper.ts';
+import { type CommitFiles, git, RAFTS, writeRepository } from './repository.test-helper.ts';
 
-const [START, IN_TIME, LAST_HOUR] = ['01T09', '30T20', '30T22'].map((at) => `2026-11-${at}:00:00Z`);
-const [DAY_2, DAY_9] = ['02', '09'].map((day) => `2026-12-${day}T10:00:00Z`);
-const dates = { file: '', labs: [{ id: '2A', due: '2026-11-30T23:59:00Z' }], late: POLICY };
+const START = '2026-11-01T09:00:00Z';
+const IN_TIME = '2026-11-30T20:00:00Z';
+const LAST_HOUR = '2026-11-30T23:00:00Z';
+const DAY_2 = '2026-12-02T10:00:00Z';
+const DAY_9 = '2026-12-09T10:00:00Z';
+const COURSE =
+  'version: 4\nlabs: { 2A: { due: 2026-11-30T23:59:00Z } }\nlate: { percentPerDay: 10, daysMax: 5 }';
+const dates = parseCourse(COURSE, 'course.yaml', labs);
 
 function repository(
   folder: string,
   id: string,
-  ...commits: (readonly [string, object])[]
+  ...commits: (readonly [string, CommitFiles])[]
 ): string[] {
   const all = [[START, RAFTS.skeleton], ...commits] as const;
   return writeRepository(
@@ -53,7 +59,7 @@ async function grade(folder: string, change: Partial<ClassGrading> = {}) {
 describe('a class of repositories', () => {
   const folder = newFolder();
   const marker = join(folder, '.has-run');
-  const ids: Record<string, string[]> = {};
+  const ids = { ada: [''], bob: [''], cy: [''] };
   let first: Awaited<ReturnType<typeof grade>>;
 
   beforeAll(async () => {
@@ -69,7 +75,10 @@ describe('a class of repositories', () => {
     ids.cy = repository(folder, 'cy', [IN_TIME, RAFTS.broken], [DAY_9, RAFTS.correct]);
     // The instructor repairs the commit in time. Ada's clone has commands that Git would run.
     git(join(folder, 'cy'), `checkout --quiet ${ids.cy[1]}`);
-    writeFileSync(join(folder, 'cy/skeleton/election.ts'), RAFTS.correct['skeleton/election.ts']);
+    writeFileSync(
+      join(folder, 'cy/skeleton/election.ts'),
+      RAFTS.correct['skeleton/election.ts'] ?? '',
+    );
     const command = `touch ${marker}`;
     appendFileSync(
       join(folder, 'ada/.git/config'),
@@ -94,11 +103,11 @@ describe('a class of repositories', () => {
   });
 
   it('names each commit and its time, in the report and to the student', async () => {
-    const named = `commit ${ids.ada[1].slice(0, 10)} of ${IN_TIME}`;
+    const named = `commit ${ids.ada[1]?.slice(0, 10)} of ${IN_TIME}`;
     expect(readFileSync(join(first.from.path, 'report.html'), 'utf8')).toContain(named);
     const text = await first.from.readText('ada', 'student.txt');
     expect(text).toContain(`This is the grade of ${named}.`);
-    expect(text).toContain(`The later commit ${ids.ada[2].slice(0, 10)} does not load.`);
+    expect(text).toContain(`The later commit ${ids.ada[2]?.slice(0, 10)} does not load.`);
   });
 
   it('is unchanged in a copy', async () => {
@@ -134,6 +143,20 @@ describe('a class of repositories', () => {
       'cy is a repository. In its clone, check out the commit to repair',
     );
   });
+});
+
+it('says so if a repair or a checkout has no effect', async () => {
+  const folder = newFolder();
+  for (const id of ['ada', 'bob'])
+    repository(folder, id, [IN_TIME, RAFTS.broken], [DAY_9, RAFTS.idle]);
+  appendFileSync(join(folder, 'ada/skeleton/raft.ts'), '// Repaired');
+  git(join(folder, 'bob'), 'checkout --quiet --detach');
+  git(join(folder, 'bob'), 'commit --allow-empty --message=Aside');
+  const { remarks } = await grade(folder);
+  expect(remarks).toContainEqual(
+    expect.stringMatching(/^Your repair is of a commit that does not count.*: ada\.$/),
+  );
+  expect(remarks).toContainEqual(expect.stringMatching(/^Another branch is checked out.*: bob\.$/));
 });
 
 it('grades the files of a clone whose history cannot be read, and records that', async () => {

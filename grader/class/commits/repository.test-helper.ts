@@ -5,11 +5,11 @@ import { devNull } from 'node:os';
 import { join } from 'node:path';
 import { folderOf } from '../samples.test-helper.ts';
 
-export type Files = Readonly<Record<string, string | Buffer | { readonly linkTo: string }>>;
+export type CommitFiles = Readonly<Record<string, string | Buffer | { readonly linkTo: string }>>;
 
 export interface MadeUpCommit {
   readonly time: string;
-  readonly files: Files;
+  readonly files: CommitFiles;
   /** The positions of its parents among the commits. By default, it follows the one before it. */
   readonly parents?: readonly number[];
 }

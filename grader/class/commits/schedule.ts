@@ -9,7 +9,7 @@ import type { ClassSubmission } from '../intake/submissions.ts';
 import { type Calendar, calendarOf, WITHOUT_DUE_DATE } from './calendar.ts';
 import type { DownloadTimes } from './known-commits.ts';
 
-export interface Schedule {
+export interface CommitSchedule {
   /** Returns a list of calendars for each selection that the gradebook may make: one for each lab and due date. */
   calendarsOf(submission: ClassSubmission): readonly (readonly Calendar[])[];
 
@@ -27,14 +27,14 @@ export interface ScheduleSettings extends DownloadTimes {
 export function scheduleOf(
   { labs, dates, downloadedAt, downloadedBefore }: ScheduleSettings,
   submissions: readonly ClassSubmission[],
-): Schedule {
+): CommitSchedule {
   const policy = dates?.late ? { ...dates.late, file: dates.file } : null;
   const dueDates = labs.map(({ id }) => {
     const text = dates?.labs.find((lab) => lab.id === id)?.due;
     return { lab: id, due: text ? parseDueDate(text) : null };
   });
   const extensionsOf = extensionFinder(policy, submissions);
-  const calendarsOf: Schedule['calendarsOf'] = (submission) =>
+  const calendarsOf: CommitSchedule['calendarsOf'] = (submission) =>
     dueDates.flatMap(({ lab, due }) => {
       if (due === null) return [[WITHOUT_DUE_DATE]];
       const listed = (submission.rows ?? []).map(({ dues, source }) =>

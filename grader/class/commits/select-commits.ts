@@ -18,7 +18,7 @@ export interface SelectedCommit {
   readonly insteadOf?: Commit;
 }
 
-export interface Selection {
+export interface CommitSelection {
   /** The oldest first. */
   readonly selected: readonly SelectedCommit[];
   /** The commits whose outcome the selection lacks, the oldest first. */
@@ -37,7 +37,7 @@ interface Period {
  * @param calendars - That of the class, and that of the student's extension. Both count, so that an extension never
  *   lowers a grade.
  */
-export function selectCommits(history: History, calendars: readonly Calendar[]): Selection {
+export function selectCommits(history: History, calendars: readonly Calendar[]): CommitSelection {
   const periods = calendars.flatMap((calendar) => periodsIn(history, calendar));
   const offered = periods.filter(({ commits }) => commits.length > 0);
   // If all commits are too late, the last one stands for the submission.
@@ -58,7 +58,7 @@ export function describeStandIn({ insteadOf }: SelectedCommit): readonly string[
   return [`The later commit ${shortId(insteadOf)} ${reason}.`];
 }
 
-function selectIn(periods: readonly Period[]): Omit<Selection, 'isTooShort'> {
+function selectIn(periods: readonly Period[]): Omit<CommitSelection, 'isTooShort'> {
   const selected = new Map<string, SelectedCommit>();
   const unexamined: Commit[] = [];
   const endOf = ({ commits: [last] }: Period): number => Date.parse(last?.time ?? '');

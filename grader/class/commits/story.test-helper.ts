@@ -1,22 +1,25 @@
 /** Random terms of a student who works in one repository, and a short model of the policy for their grades. */
 import * as fc from 'fast-check';
+import { nth } from './results.test-helper.ts';
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
 
 export const LABS = ['2A', '2B'] as const;
-export type LabId = (typeof LABS)[number];
+export type TermLab = (typeof LABS)[number];
 
-export const DUE: Record<LabId, number> = {
+export const DUE: Record<TermLab, number> = {
   '2A': Date.parse('2026-11-30T23:00:00Z'),
   '2B': Date.parse('2026-12-10T23:00:00Z'),
 };
+
+export const iso = (time: number): string => new Date(time).toISOString().replace('.000', '');
 
 export const DAYS_MAX = 3;
 export const EXTENSION_DAYS = 2;
 
 /** The times of the two downloads of a lab: at its due date, and after the last late day of everybody. */
-export function downloadsOf(lab: LabId): readonly [number, number] {
+export function downloadsOf(lab: TermLab): readonly [number, number] {
   return [DUE[lab] + HOUR / 6, DUE[lab] + (DAYS_MAX + EXTENSION_DAYS + 1) * DAY];
 }
 
@@ -39,7 +42,7 @@ export function stories(kinds: readonly string[]): fc.Arbitrary<readonly StoryCo
     kind: fc.constantFrom(...kinds),
     move: fc.constantFrom(...MOVES),
   });
-  const timeOf = ({ lab, hours }: { lab: LabId; hours: number }) =>
+  const timeOf = ({ lab, hours }: { lab: TermLab; hours: number }) =>
     DUE[lab] + hours * HOUR + HOUR / 2;
   return fc.uniqueArray(push, { selector: timeOf, minLength: 2, maxLength: 9 }).map((pushes) => {
     const start = DUE['2A'] - 20 * DAY;
@@ -49,7 +52,7 @@ export function stories(kinds: readonly string[]): fc.Arbitrary<readonly StoryCo
       const add = (change: Partial<StoryCommit>) =>
         commits.push({ kind, time, pushed: time, parents: [tip], ...change });
       if (move === 'push') add({});
-      else if (move === 'notes') add({ kind: commits[tip]?.kind });
+      else if (move === 'notes') add({ kind: nth(commits, tip).kind });
       else if (move === 'force') add({ parents: [0] });
       else if (move === 'backdate') add({ time: Math.min(time, DUE[when.lab] - HOUR) });
       else {
@@ -63,17 +66,15 @@ export function stories(kinds: readonly string[]): fc.Arbitrary<readonly StoryCo
 
 /** Returns the positions of the first parents of the branch at some time, the newest first. */
 export function branchAt(story: readonly StoryCommit[], time: number): number[] {
-  const branch = [story.findLastIndex(({ pushed }) => pushed <= time)];
-  for (let parent = story[branch[0]].parents[0]; parent !== undefined;) {
-    branch.push(parent);
-    [parent] = story[parent].parents;
-  }
+  const branch: number[] = [];
+  let at: number | undefined = story.findLastIndex(({ pushed }) => pushed <= time);
+  for (; at !== undefined; at = nth(story, at).parents[0]) branch.push(at);
   return branch;
 }
 
 export interface ModelRules {
   /** The points of each kind of code; `null` if it does not load, or is the skeleton. */
-  pointsOf(kind: string, lab: LabId): number | null;
+  pointsOf(kind: string, lab: TermLab): number | null;
   readonly budgetDays: number;
   readonly extensionDays: number;
 }
@@ -85,11 +86,11 @@ export interface ModelRules {
 export function modelTotals(story: readonly StoryCommit[], rules: ModelRules) {
   const { pointsOf, budgetDays, extensionDays } = rules;
   const daysAfter = (due: number, time: number) => Math.max(0, Math.ceil((time - due) / DAY));
-  const optionsIn = (lab: LabId, believes: boolean) => {
+  const optionsIn = (lab: TermLab, believes: boolean) => {
     const [first] = downloadsOf(lab);
     const ownDue = DUE[lab] + extensionDays * DAY;
     const seen = new Set(branchAt(story, first));
-    const isFalse = (at: number) => story[at].time < first && !seen.has(at);
+    const isFalse = (at: number) => nth(story, at).time < first && !seen.has(at);
     const branches = downloadsOf(lab).map((time) => branchAt(story, time));
     const lists = branches.flatMap((all) => [
       all.filter((at) => !isFalse(at)),
@@ -100,10 +101,13 @@ export function modelTotals(story: readonly StoryCommit[], rules: ModelRules) {
       for (const due of [DUE[lab], ownDue])
         for (let day = 0; day <= DAYS_MAX; day += 1) {
           const last = list
-            .map((at) => story[at])
+            .map((at) => nth(story, at))
             .find(({ time, kind }) => daysAfter(due, time) === day && pointsOf(kind, lab) !== null);
           if (last)
-            options.push({ points: pointsOf(last.kind, lab), days: daysAfter(ownDue, last.time) });
+            options.push({
+              points: pointsOf(last.kind, lab) ?? 0,
+              days: daysAfter(ownDue, last.time),
+            });
         }
     return options;
   };

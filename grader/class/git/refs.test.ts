@@ -42,7 +42,9 @@ it('reads reftables, of which the later ones count', () => {
 });
 
 it('refuses a reftable that is cut short', () => {
-  expect(() => withTables([TABLES[0].subarray(0, 100)])).toThrow(DamagedRepository);
+  expect(() => withTables(TABLES.map((table) => table.subarray(0, 100)))).toThrow(
+    DamagedRepository,
+  );
 });
 
 it('prefers a single file to packed-refs', () => {

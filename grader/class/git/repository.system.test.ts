@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { git, type MadeUpCommit, writeRepository } from '../commits/repository.test-helper.ts';
+import { nth } from '../commits/results.test-helper.ts';
 import { filesInFolder, type HandedInFile } from '../intake/handed-in.ts';
 import { UnreadableError } from '../intake/unreadable.ts';
 import { newFolder } from '../samples.test-helper.ts';
@@ -67,7 +68,7 @@ it.each([
     gap: null,
   });
   const repository = open(folder);
-  for (const id of [ids[11], ids[0], ids[6]]) {
+  for (const id of [11, 0, 6].map((at) => nth(ids, at))) {
     git(folder, `checkout --quiet ${id}`);
     expect(await contents(repository.filesOf(id))).toEqual(
       await contents(await filesInFolder(folder)),
@@ -85,7 +86,7 @@ it('follows the links of a commit as those of a folder', async () => {
   };
   const files = Object.entries(links).map(([path, linkTo]) => [path, { linkTo }]);
   const folder = newFolder();
-  const [id] = writeRepository(folder, [
+  const [id = ''] = writeRepository(folder, [
     { time: day(1), files: { 'src/raft.ts': 'code', ...Object.fromEntries(files) } },
   ]);
   expect(await contents(open(folder).filesOf(id))).toEqual(
@@ -157,7 +158,7 @@ describe('an untrusted repository', () => {
       folder,
       COMMITS.slice(0, 4).map(({ time, files }) => ({
         time,
-        files: { 'a/raft.ts': files['raft.ts'] },
+        files: { 'a/raft.ts': files['raft.ts'] ?? '' },
       })),
     );
     git(folder, 'repack -adf');
@@ -175,7 +176,7 @@ describe('an untrusted repository', () => {
         repository.log({ start: 'branch', tags: [] });
         for (const file of ids.flatMap((id) => repository.filesOf(id))) await file.read();
       } catch (error) {
-        expect([DamagedRepository, UnreadableError]).toContain(error.constructor);
+        expect([DamagedRepository, UnreadableError]).toContain(Object(error).constructor);
       } finally {
         writeFileSync(path, intact);
       }

@@ -24,7 +24,7 @@ import {
 } from './list-match.ts';
 import { moodleGroupOf } from './moodle-groups.ts';
 import { isSamePerson, keysOf } from './people.ts';
-import { withListedOwners } from './repository-owners.ts';
+import { withListedOwners } from './repositories/owners.ts';
 import {
   type Attempt,
   type ClassSubmission,

@@ -19,14 +19,14 @@ import {
   type Part,
 } from './attempts.ts';
 import type { ClassEntry } from './class-entries.ts';
-import { ownersOfRepositories, readScores, SCORES_FILE } from './classroom50.ts';
-import { clonePathOf, commonStart, loginsOf, repositoriesIn } from './clones.ts';
 import { isWorkFile } from './code-files.ts';
 import { type ExportName, readExportNames } from './export-names.ts';
 import { holdsClass, isExport, openClass } from './find-class.ts';
 import { GRADESCOPE_METADATA, type GradescopeSubmission, readGradescope } from './gradescope.ts';
 import type { HandedInFile } from './handed-in.ts';
 import type { FileOwner } from './owner-list.ts';
+import { ownersOfRepositories, readScores, SCORES_FILE } from './repositories/classroom50.ts';
+import { clonePathOf, commonStart, loginsOf, repositoriesIn } from './repositories/clones.ts';
 
 export interface ClassSubmission {
   /** The name of the submission in all results. */

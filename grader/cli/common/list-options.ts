@@ -79,7 +79,7 @@ async function readListInDownload(
   folder: string,
   from: ResultsDirectory | undefined,
 ): Promise<(Roster & Pick<ClassSource, 'hasTeams'>) | null> {
-  const { studentsInDownload } = await import('../../class/intake/classroom50.ts');
+  const { studentsInDownload } = await import('../../class/intake/repositories/classroom50.ts');
   const students = await studentsInDownload(folder);
   if (students === null) return null;
   if (from === undefined) return { list: students };

@@ -26,7 +26,7 @@ export interface ChoiceRules {
 }
 
 /** An option for each work of the student, and the labs that follow from them. */
-interface Choice {
+interface CommitChoice {
   readonly chosen: readonly CommitOption[];
   readonly labs: readonly LabAccount[];
 }
@@ -90,13 +90,13 @@ function withoutObjections({ options }: CommitOptions): readonly CommitOption[] 
  * Goes through the works in order. The earlier ones affect the later ones only by the days that they take from the
  * budget. So for each number of such days, only the best choice so far is continued.
  */
-function bestChoice(all: readonly (readonly CommitOption[])[], rules: ChoiceRules): Choice {
-  const choiceOf = (chosen: readonly CommitOption[]): Choice => ({
+function bestChoice(all: readonly (readonly CommitOption[])[], rules: ChoiceRules): CommitChoice {
+  const choiceOf = (chosen: readonly CommitOption[]): CommitChoice => ({
     chosen,
     labs: rules.labsOf(chosen.map(({ work }) => work)),
   });
   const first = choiceOf(all.flatMap((options) => options.slice(0, 1)));
-  let choices: readonly Choice[] = [first];
+  let choices: readonly CommitChoice[] = [first];
   for (const [at, options] of all.entries()) {
     if (options.length === 1) continue;
     const continued = choices.flatMap(({ chosen }) =>
@@ -109,7 +109,7 @@ function bestChoice(all: readonly (readonly CommitOption[])[], rules: ChoiceRule
 }
 
 /** In a tie, fewer late days win, and then the first choice. */
-function better(one: Choice, other: Choice): Choice {
+function better(one: CommitChoice, other: CommitChoice): CommitChoice {
   const lead = tenthsIn(other.labs) - tenthsIn(one.labs) || daysIn(one.labs) - daysIn(other.labs);
   return lead > 0 ? other : one;
 }
@@ -124,7 +124,7 @@ function daysIn(labs: readonly LabAccount[]): number {
 }
 
 /** Returns the days of the budget that the works up to a position take. */
-function budgetTaken(choice: Choice, last: number, policy: LatePolicy | null): number {
+function budgetTaken(choice: CommitChoice, last: number, policy: LatePolicy | null): number {
   if (!policy?.budgetDays) return 0;
   const needed = choice.chosen.slice(0, last + 1).map((_, at) => {
     const days = labsAt(choice, at)
@@ -135,7 +135,7 @@ function budgetTaken(choice: Choice, last: number, policy: LatePolicy | null): n
   return Math.min(policy.budgetDays, sum(needed));
 }
 
-function labsAt({ chosen, labs }: Choice, at: number): readonly LabAccount[] {
+function labsAt({ chosen, labs }: CommitChoice, at: number): readonly LabAccount[] {
   return labs.filter(({ work }) => work?.grading === chosen[at]?.work.grading);
 }
 
@@ -151,10 +151,10 @@ function doubtAboutUnknown(
 }
 
 function doubtAboutObjection(
-  { certain, bold }: Readonly<Record<'certain' | 'bold', Choice>>,
+  { certain, bold }: Readonly<Record<'certain' | 'bold', CommitChoice>>,
   at: number,
 ): Doubt | null {
-  const points = (choice: Choice): number => tenthsIn(labsAt(choice, at)) / 10;
+  const points = (choice: CommitChoice): number => tenthsIn(labsAt(choice, at)) / 10;
   const withPoints = (doubt: Doubt, without: number): Doubt => ({
     ...doubt,
     detail: `${doubt.detail}; ${points(bold)} points with it, and ${without} without`,

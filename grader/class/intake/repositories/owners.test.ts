@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readListOfClass } from '../lists/read-list.ts';
-import { newFolder } from '../samples.test-helper.ts';
+import { readListOfClass } from '../../lists/read-list.ts';
+import { newFolder } from '../../samples.test-helper.ts';
+import { type ClassSource, findCohort } from '../cohort.ts';
+import { fileOf, zipped } from '../exports.test-helper.ts';
 import { studentsInDownload } from './classroom50.ts';
-import { type ClassSource, findCohort } from './cohort.ts';
-import { fileOf, zipped } from './exports.test-helper.ts';
 
 const HEAD =
   'username,first_name,last_name,email,section,score,max_score,datetime,submission_tag,submitted_by,review_url,late,override,provenance_warning,group';

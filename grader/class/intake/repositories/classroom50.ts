@@ -6,11 +6,11 @@
  * The file's times are the dates of the submitted commits, so they are read from the commits.
  */
 import papa from 'papaparse';
-import { decodeText } from '../../base/decode.ts';
-import type { Person } from '../formats/person.ts';
-import type { ClassEntry } from './class-entries.ts';
-import { openClass } from './find-class.ts';
-import { defined } from './people.ts';
+import { decodeText } from '../../../base/decode.ts';
+import type { Person } from '../../formats/person.ts';
+import type { ClassEntry } from '../class-entries.ts';
+import { openClass } from '../find-class.ts';
+import { defined } from '../people.ts';
 
 export const SCORES_FILE = 'scores.csv';
 

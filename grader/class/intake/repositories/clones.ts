@@ -1,10 +1,10 @@
 /** Recognizes the repositories in a class, and reads the logins in their names. */
 import { existsSync, lstatSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { isIgnored } from '../../sandbox/compile/import-rules.ts';
-import type { Person } from '../formats/person.ts';
-import type { Part } from './attempts.ts';
-import type { ClassEntry } from './class-entries.ts';
+import { isIgnored } from '../../../sandbox/compile/import-rules.ts';
+import type { Person } from '../../formats/person.ts';
+import type { Part } from '../attempts.ts';
+import type { ClassEntry } from '../class-entries.ts';
 
 /** Returns the folder of an upload that is a repository on the disk; `null` for any other. */
 export function clonePathOf([part, other]: readonly Part[]): string | null {

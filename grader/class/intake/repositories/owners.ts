@@ -1,7 +1,7 @@
 /** Compares the owners of repositories with the class list, which knows their whole logins and their roles. */
-import type { Person } from '../formats/person.ts';
-import { idKey, isSamePerson } from './people.ts';
-import type { ClassSubmission } from './submissions.ts';
+import type { Person } from '../../formats/person.ts';
+import { idKey, isSamePerson } from '../people.ts';
+import type { ClassSubmission } from '../submissions.ts';
 
 /** Returns the submissions with their corrected owners, and the ids of the staff's repositories, which it leaves out. */
 export function withListedOwners(
