@@ -1,5 +1,5 @@
 /** The rules by which an autograder on Gradescope turns the labs' points into the final grade. Its archive has them. */
-import type { Course, CourseLatePolicy } from '../../grade/course/course.ts';
+import { type Course, type CourseLatePolicy, extraCreditOf } from '../../grade/course/course.ts';
 
 export const SCORE_RULES_FILE = 'score.json';
 
@@ -25,7 +25,7 @@ export function scoreRulesOf(
   ids: readonly string[],
   points: number | undefined,
 ): ScoreRules {
-  const extraCredit = course?.columns.flatMap((column) => column.extraCredit ?? []) ?? [];
+  const extraCredit = extraCreditOf(course);
   const labs = (course?.labs ?? [])
     .filter(({ id }) => ids.length === 0 || ids.includes(id))
     .map(({ id, due }) => ({ id, due, isExtraCredit: extraCredit.includes(id) }));

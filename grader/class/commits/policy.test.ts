@@ -84,6 +84,7 @@ async function gradingOf(
     submissions,
     ungraded: [],
     isWhole: true,
+    isInTerm: true,
     downloadedAt,
     examined,
   };

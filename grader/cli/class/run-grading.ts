@@ -7,8 +7,14 @@ import {
   gradeClass,
   outcomeIfUnchanged,
 } from '../../class/grade-class.ts';
+import { termHashesOf } from '../../class/term.ts';
 import { termFor, termOfResults } from '../../class/term-file/place.ts';
-import { type GradedDownload, recordGrading } from '../../class/term-file/record-grading.ts';
+import {
+  type GradedDownload,
+  recordGrading,
+  statedTime,
+} from '../../class/term-file/record-grading.ts';
+import { readTermFacts } from '../../class/term-file/store.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
@@ -64,6 +70,7 @@ async function completed(
     course: course?.course.file,
     termFolder: termOf(choice, course),
     dates: course?.course,
+    downloadedBefore: await earlierDownloadTime(choice, course),
     courseFile: courseFileFrom(choice.out, course),
     programs: await buildPrograms(),
     kit: await thisKit(),
@@ -77,6 +84,16 @@ async function completed(
 function termOf({ out, earlier }: GradingChoice, course: AppliedCourse | null): string | undefined {
   const courseFile = course?.course.file;
   return (earlier && termOfResults(earlier.from, courseFile)) ?? termFor(out, courseFile);
+}
+
+/** Returns the latest time that the instructor has stated for a download behind the earlier results. */
+async function earlierDownloadTime(
+  choice: GradingChoice,
+  course: AppliedCourse | null,
+): Promise<number | undefined> {
+  const term = termOf(choice, course);
+  if (choice.earlier === null || term === undefined) return undefined;
+  return statedTime(await readTermFacts(term), await termHashesOf(choice.earlier.from));
 }
 
 async function conclude(

@@ -9,6 +9,7 @@
  */
 import { sum } from '../../../base/sum.ts';
 import { calendarOf, WITHOUT_DUE_DATE } from '../../commits/calendar.ts';
+import { commitsIn } from '../../commits/history.ts';
 import type { LabAccount } from '../account.ts';
 import type { Doubt } from '../doubt.ts';
 import type { DueDates, OwnDueDate } from '../late/due-dates.ts';
@@ -71,13 +72,18 @@ function optionsOf(work: StudentWork, { policy, dates, dueIn }: ChoiceRules): Co
   const submission = uploadOf(work);
   if (submission?.history === undefined)
     return { options: [{ work, objection: null }], unknown: null };
+  const { history } = submission;
   const [lab = ''] = work.grading.labs;
   const due = dates.get(lab);
   const calendars =
     due === undefined
       ? [WITHOUT_DUE_DATE]
       : [due, dueIn(lab)].map(({ deadline }) => calendarOf(deadline, policy));
-  return commitOptionsOf(work, { submission, history: submission.history }, { calendars, policy });
+  const found = commitOptionsOf(work, { submission, history }, { calendars, policy });
+  // If the student's due date is uncertain, each later commit may be the one in time.
+  const { deadline, doubt } = dueIn(lab);
+  const hasLateCommit = commitsIn(history).some(({ time }) => Date.parse(time) > deadline(0));
+  return { ...found, unknown: found.unknown ?? (hasLateCommit ? doubt : null) };
 }
 
 /** If every commit has an objection, all stay, because the lab needs an upload. */

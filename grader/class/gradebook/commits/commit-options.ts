@@ -1,5 +1,4 @@
 /** Lists the commits among which the gradebook chooses for a student's repository, each with its stored grade. */
-import { shellWord } from '../../../run/report/replay-hint.ts';
 import type { Calendar } from '../../commits/calendar.ts';
 import {
   describeCommit,
@@ -15,7 +14,7 @@ import {
 } from '../../commits/select-commits.ts';
 import type { StoredSubmission } from '../../directory.ts';
 import { codeHashOf } from '../../uploads/upload-history.ts';
-import type { Doubt } from '../doubt.ts';
+import { type Doubt, regradeCommand } from '../doubt.ts';
 import type { LatePolicy } from '../late/late-policy.ts';
 import type { StudentWork } from '../students.ts';
 
@@ -114,7 +113,7 @@ function objectionTo(
 }
 
 function doubtAboutGap(gap: Gap, { grading }: StudentWork): Doubt {
-  const regrade = `npx raft-lab class grade <download> --lab ${grading.labs.map(shellWord).join(' ')}`;
+  const regrade = regradeCommand(grading);
   switch (gap) {
     case 'shallow':
       return {
