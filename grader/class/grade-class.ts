@@ -194,13 +194,10 @@ async function gradeCohort(
 
   // Finds the submissions that have no grade in this folder yet.
   const done = new Set(await directory.ids());
-  const opener: OpeningOptions = { ...grading, skeleton: known.files };
   const schedule = scheduleOf(grading, found.submissions);
-  await refuseChanged(
-    directory,
-    submissions.filter(({ id, isEarlier }) => done.has(id) && !isEarlier),
-    { opener, schedule },
-  );
+  const opening: ClassOpening = { opener: { ...grading, skeleton: known.files }, schedule };
+  const graded = submissions.filter(({ id, isEarlier }) => done.has(id) && !isEarlier);
+  await refuseChanged(directory, graded, opening);
   const ungraded = submissions.filter(({ id }) => !done.has(id));
   // Prepares for an interruption: records who still waits, and removes grades.csv, which marks a finished grading.
   await writeUngraded(directory, ungraded.map(asUngraded));
@@ -219,7 +216,7 @@ async function gradeCohort(
   const waiting =
     earlier === null || difference !== null
       ? gradable
-      : await reuseGrades(earlier, directory, gradable, { opener, schedule });
+      : await reuseGrades(earlier, directory, gradable, opening);
   const reused = gradable.length - waiting.length;
   if (reused > 0) {
     const advice = otherKitOf(directory.manifest) === null ? '' : ` ${OF_OTHER_KIT}`;
