@@ -1,7 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import { labs } from '../../../labs/index.ts';
 import { sum } from '../../base/sum.ts';
+import { parseCourse } from '../../grade/course/read.ts';
 import { nth, resultsWith } from '../commits/results.test-helper.ts';
 import { gradescope } from '../formats/gradescope.ts';
 import { accountsFor, POLICY } from '../gradebook/accounts.test-helper.ts';
@@ -9,7 +11,7 @@ import { scaledGrade } from '../gradebook/scale.ts';
 import { readGradescope } from '../intake/gradescope.ts';
 import { stored } from '../samples.test-helper.ts';
 import { FinalScorer } from './final-score.ts';
-import type { ScoreRules } from './score-rules.ts';
+import { type ScoreRules, scoreRulesOf } from './score-rules.ts';
 import { readSubmissionMetadata } from './submission-metadata.ts';
 
 const DUE = '2026-11-30 23:59 Europe/Berlin';
@@ -165,4 +167,17 @@ describe('gives no score', () => {
       expect(new FinalScorer({ ...rules, late: null }, null, []).scoreOf([]).lines).toEqual([]);
     },
   );
+});
+
+it('has only the extensions that it can apply, because they name students', () => {
+  const rulesWith = (more: string) => {
+    const late = `late: { percentPerDay: 10, ${more} extensions: { ada: 1, bob: { 2A: 2 }, cy: { 2B: 3 } } }`;
+    return scoreRulesOf(
+      parseCourse(`version: 4\nlabs: { 2A: {}, 2B: {} }\n${late}`, '', labs),
+      ['2A'],
+      20,
+    );
+  };
+  expect(rulesWith('').late?.extensions).toEqual({ ada: 1, bob: { '2A': 2 } });
+  expect(rulesWith('budgetDays: 3,').late).not.toHaveProperty('extensions');
 });

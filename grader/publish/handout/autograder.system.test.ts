@@ -3,10 +3,13 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
 import { unzipSync } from 'fflate';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
+import { labs } from '../../../labs/index.ts';
+import { scoreRulesOf } from '../../class/autograder/score-rules.ts';
 import { interrupted } from '../../class/formats/samples.test-helper.ts';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
+import { parseCourse } from '../../grade/course/read.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import {
@@ -180,6 +183,34 @@ describe('run_autograder', () => {
   it('keeps the score if the grader is killed during a report', async () => {
     grader(`echo '{"score": 7}' > ${results}; kill -KILL $$`);
     expect(await graded()).toMatchObject({ score: 7 });
+  });
+
+  it('scales the score and deducts for late days, or gives none above the maximum', async () => {
+    const [file, metadata] = [join(source, 'score.json'), join(root, 'submission_metadata.json')];
+    const usual = readFileSync(file);
+    onTestFinished(() => {
+      writeFileSync(file, usual);
+      rmSync(metadata);
+    });
+    const text =
+      'version: 4\nlabs: { 2A: { due: 2026-11-30T23:59:00Z } }\nlate: { percentPerDay: 10 }';
+    writeFileSync(file, JSON.stringify(scoreRulesOf(parseCourse(text, '', labs), ['2A'], 20)));
+    const withPoints = (total_points: string): void => {
+      const assignment = { due_date: '2026-11-30T15:59:00.000000-08:00', total_points };
+      writeFileSync(
+        metadata,
+        JSON.stringify({ created_at: '2026-12-02T00:30:00.365935-08:00', assignment }),
+      );
+    };
+    handIn('.');
+    withPoints('19.0');
+    expect(await notGraded()).toContain('the assignment has only 19');
+    withPoints('30.0');
+    // The two scenarios have 7 points, of which the penalty leaves 5.6.
+    expect(await graded()).toMatchObject({
+      score: 16,
+      output: expect.stringContaining('2 days late'),
+    });
   });
 
   it('shows hidden tests after the due date, and the sums at once', async () => {

@@ -93,6 +93,12 @@ describe('a download of Classroom 50', () => {
     });
   });
 
+  it('is the same after a spreadsheet has saved scores.csv', async () => {
+    const saved = `\uFEFF${[HEAD, ...teams, ',,,'].join('\r\n').replaceAll(',', ';')}`;
+    const folder = download(['group-1', 'group-2'], [], { 'scores.csv': saved });
+    expect((await cohortIn(folder)).owners).toEqual({ 'group-1': 'ada+bob', 'group-2': 'cy' });
+  });
+
   it('marks the groups whose members were not collected', async () => {
     expect(
       (await cohortIn(download(['group-1', 'group-3'], teams.slice(0, 2)))).owners,
