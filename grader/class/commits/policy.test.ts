@@ -24,6 +24,7 @@ function pointsOf(kind: string, lab: TermLab): number | null {
 interface Rules {
   readonly late?: Partial<CourseLatePolicy> | null;
   readonly hasDueDates?: boolean;
+  readonly selected?: readonly string[];
   /** Grades the later download first. */
   readonly isReversed?: boolean;
 }
@@ -99,10 +100,20 @@ async function labsOf(
   const gradings = await Promise.all(LABS.map((lab) => gradingOf(story, lab, rules)));
   const dues = LABS.map((id) => ({ id, due: later.hasDueDates === false ? null : iso(DUE[id]) }));
   const course = { course: { labs: dues, columns: [] }, rescore: (results: Grade) => results };
-  const book = { gradings, selected: LABS, policy: policyOf(later), course, due: undefined };
+  const book = {
+    gradings,
+    selected: later.selected ?? LABS,
+    policy: policyOf(later),
+    course,
+    due: undefined,
+  };
   const others = { lists: [], corrections: [], now: Infinity, safetyCap: null, audience: 'staff' };
-  const { accounts } = computeAccounts({ ...book, ...others } as never, new Facts());
-  return Object.assign([...nth(accounts).labs], { examined: [...nth(gradings).examined] });
+  const facts = new Facts();
+  const { accounts } = computeAccounts({ ...book, ...others } as never, facts);
+  return Object.assign([...nth(accounts).labs], {
+    examined: [...nth(gradings).examined],
+    said: facts.lines(),
+  });
 }
 
 /** Each push has its kind, its hours after the due date of lab 2A, and further fields. */
@@ -163,6 +174,10 @@ describe('the commit that counts', () => {
   it('leaves the budget to the lab that gains more from it', async () => {
     const story = storyOf(['90/0', -1], ['100/0', 40], ['100/100', 240 + 40]);
     expect((await labsOf(story, { late: { budgetDays: 2 } })).map(outcome)).toEqual([90, 100]);
+    const { said } = await labsOf(story, { late: { budgetDays: 2 }, selected: ['2B'] });
+    expect(said).toContainEqual(expect.stringMatching(/^Import lab 2A again.*: ada\.$/));
+    const punctual = await labsOf(story.slice(0, 3), { late: { budgetDays: 2 }, selected: ['2B'] });
+    expect(punctual.said.join()).not.toContain('again');
   });
 
   it('is the better of that in time and the last one, without a late policy', async () => {

@@ -22,7 +22,7 @@ import { listedFor } from '../uploads/uploads.ts';
 import { doubtAboutAbsence } from './absence.ts';
 import type { Account, AccountStep, LabAccount } from './account.ts';
 import { withBestAttempts } from './best-attempt.ts';
-import { withBestCommits } from './commits/best-commits.ts';
+import { type ChoiceRules, labsToImportAgain, withBestCommits } from './commits/best-commits.ts';
 import { afterCorrections, assignCorrections } from './corrections.ts';
 import { STILL_OPEN } from './doubt.ts';
 import type { Facts } from './facts.ts';
@@ -140,11 +140,16 @@ export function computeAccounts(
         ? begun
         : afterLateDays(begun, calendar, { policy, dates, withoutResults });
     };
-    const labs = withBestCommits(student.works, {
+    const rules: ChoiceRules = {
       ...{ policy, dates, extraCredit: term.extraCredit },
       dueIn: calendar.dueIn,
       labsOf: (works) => withBestAttempts(works, dates, labsOf),
-    });
+    };
+    const labs = withBestCommits(student.works, rules);
+    for (const id of labsToImportAgain(labs, { works: student.works, selected }, rules))
+      facts.list(`Import lab ${id} again, because its late days have gone to this lab`, [
+        shownName(student.id),
+      ]);
     return { ...student, labs: labs.map((lab) => afterCorrections(lab, corrections)) };
   });
   return { accounts, lists };

@@ -55,6 +55,34 @@ export function withBestCommits(
   return rules.labsOf(works);
 }
 
+/**
+ * Returns the labs that an import of the selected ones leaves out, although these have taken days of the budget from
+ * them. Their earlier import then has the points of another commit.
+ *
+ * @param labs - The result of `withBestCommits`.
+ */
+export function labsToImportAgain(
+  labs: readonly LabAccount[],
+  {
+    works,
+    selected,
+  }: { readonly works: readonly StudentWork[]; readonly selected: readonly string[] },
+  rules: ChoiceRules,
+): readonly string[] {
+  const others = labs.filter(({ id, work }) => work?.commit && !selected.includes(id));
+  if (!rules.policy?.budgetDays || others.length === 0) return [];
+  const earlier = works.filter(({ grading }) => !grading.labs.some((id) => selected.includes(id)));
+  const before = withBestCommits(earlier, rules);
+  const commitOf = (lab: LabAccount | undefined): string | undefined =>
+    uploadOf(lab?.work ?? null)?.commit;
+  return others
+    .filter(
+      (lab) =>
+        ![undefined, commitOf(lab)].includes(commitOf(before.find(({ id }) => id === lab.id))),
+    )
+    .map(({ id }) => id);
+}
+
 /** Sorts the works as the budget pays for them: by due date, and extra credit last. */
 function inOrderOfBudget(
   works: readonly StudentWork[],
