@@ -15,7 +15,7 @@ import { COMMAND, costIn, line } from './grading.ts';
 const HISTORY_LENGTHS = [200, 2_000];
 
 const DUE = '2026-11-30T23:59:00Z';
-const COURSE = `version: 4\nlabs:\n  2A: { due: ${DUE} }\nlate: { percentPerDay: 10, daysMax: 5 }\n`;
+const COURSE = `version: 5\nlabs:\n  2A: { due: ${DUE} }\nlate: { percentPerDay: 10, daysMax: 5 }\n`;
 
 /** Yields the ratio for each length of the history. */
 export async function* measureRepositories(students: number): AsyncGenerator<string> {

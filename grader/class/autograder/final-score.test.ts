@@ -173,7 +173,7 @@ it('has only the extensions that it can apply, because they name students', () =
   const rulesWith = (more: string) => {
     const late = `late: { percentPerDay: 10, ${more} extensions: { ada: 1, bob: { 2A: 2 }, cy: { 2B: 3 } } }`;
     return scoreRulesOf(
-      parseCourse(`version: 4\nlabs: { 2A: {}, 2B: {} }\n${late}`, '', labs),
+      parseCourse(`version: 5\nlabs: { 2A: {}, 2B: {} }\n${late}`, '', labs),
       ['2A'],
       20,
     );

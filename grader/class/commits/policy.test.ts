@@ -7,6 +7,7 @@ import type { LabAccount } from '../gradebook/account.ts';
 import { POLICY } from '../gradebook/accounts.test-helper.ts';
 import { computeAccounts } from '../gradebook/compute-accounts.ts';
 import { Facts } from '../gradebook/facts.ts';
+import { tutorsWordsIn, updateComment } from '../gradebook/worksheet-comment.ts';
 import type { GitLog } from '../intake/reader-tasks.ts';
 import { stored } from '../samples.test-helper.ts';
 import { type ExaminedRepository, examineCommits } from './examine-commits.ts';
@@ -163,6 +164,11 @@ describe('the commit that counts', () => {
     expect(lab?.steps[0]?.text).toBe(
       'The points are those of commit 2 of 2026-11-30T18:00:00Z. The later commit 3 does not load.',
     );
+    const account = { id: 'ada', person: {}, works: [], labs: lab ? [lab] : [] };
+    const column = { title: 'Elections', labs: ['2A'], points: 100 };
+    const comment = updateComment('', account, { column, kind: 'new', grade: 60 }) ?? '';
+    expect(comment).toContain(`[${lab?.steps[0]?.text}] Your grade: 60`);
+    expect(tutorsWordsIn(comment)).toBe('');
   });
 
   it('needs no grade of a commit after one with all points, or after the last late day', async () => {

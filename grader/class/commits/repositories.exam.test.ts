@@ -36,7 +36,7 @@ function newTerm(budgetDays: number): string {
   const late = { percentPerDay: 10, daysMax: stories.DAYS_MAX, budgetDays, extensions };
   writeFileSync(
     join(term, 'course.yaml'),
-    stringify({ version: 4, labs: Object.fromEntries(rules), late }),
+    stringify({ version: 5, labs: Object.fromEntries(rules), late }),
   );
   return term;
 }

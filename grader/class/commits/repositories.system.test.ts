@@ -24,7 +24,7 @@ const LAST_HOUR = '2026-11-30T23:00:00Z';
 const DAY_2 = '2026-12-02T10:00:00Z';
 const DAY_9 = '2026-12-09T10:00:00Z';
 const COURSE =
-  'version: 4\nlabs: { 2A: { due: 2026-11-30T23:59:00Z } }\nlate: { percentPerDay: 10, daysMax: 5 }';
+  'version: 5\nlabs: { 2A: { due: 2026-11-30T23:59:00Z } }\nlate: { percentPerDay: 10, daysMax: 5 }';
 const dates = parseCourse(COURSE, 'course.yaml', labs);
 
 function repository(

@@ -104,6 +104,7 @@ export function computeAccounts(
   const context = { gradings, selected, named, dates, columns: titled, facts };
   const all = termListsOf({ given: book.lists, stored }, context);
   const { rowsOf, lists } = listedUploads(all, students, facts);
+  stateIgnoredTimes(lists, facts);
   const extensionOf = readExtensions(students, policy);
   const correctionsOf = assignCorrections(book.corrections, { students, gradings }, facts);
   const term: TermContext = {
@@ -181,6 +182,15 @@ function possiblePoints(lab: string, students: readonly Student[], scoring: Scor
     if (stored !== null) return stored.possible;
   }
   return 0;
+}
+
+function stateIgnoredTimes(lists: readonly TermList[], facts: Facts): void {
+  for (const { path, submissions } of lists.flatMap(({ gradings }) => gradings)) {
+    if (submissions.some(({ commit }) => commit !== undefined))
+      facts.state(
+        `The repositories in ${path} have the times of their commits, and not of a list.`,
+      );
+  }
 }
 
 function classDateIn({ stored, gradings }: TermList, dates: DueDates): ClassDueDate | null {

@@ -26,6 +26,7 @@ import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
 import type { Manifest } from '../manifest.ts';
 import {
   type Account,
+  commitIn,
   correctionsIn,
   isUnattempted,
   type LabAccount,
@@ -156,7 +157,7 @@ function labLine(lab: LabAccount): string {
 
 /** Returns the line of a lab, and below it each loss and correction. */
 function explainPoints(lab: LabAccount, account: Account): readonly string[] {
-  const sentences = [...reasonsFor(lab, account), ...correctionsIn(lab)];
+  const sentences = [...commitIn(lab), ...reasonsFor(lab, account), ...correctionsIn(lab)];
   const lines = sentences.flatMap((sentence) => wrapText(sentence));
   return [labLine(lab), ...lines.map((line) => `  ${line}`)];
 }

@@ -10,7 +10,14 @@ import { counted } from '../../base/text/words.ts';
 import { lossLines } from '../../run/report/losses.ts';
 import { labOf } from '../formats/results.ts';
 import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
-import { type Account, correctionsIn, isSkipped, isUnattempted, resultsOf } from './account.ts';
+import {
+  type Account,
+  commitIn,
+  correctionsIn,
+  isSkipped,
+  isUnattempted,
+  resultsOf,
+} from './account.ts';
 import type { BookCell } from './cell.ts';
 import { BEFORE_PENALTY, gradeText, outcomeText } from './final-grade.ts';
 
@@ -28,6 +35,8 @@ const BARE_LOSSES =
 /** Such as `[This submission cannot be graded: …]`. Without brackets, only one fixed text has a known end. */
 const ERRORS =
   /\[(This submission|Labs? [\w, ]+?) (cannot be graded|has an error): [^\]]*\]|(This submission|Labs? [\w, ]+?) cannot be graded: nothing was handed in\./g;
+
+const COMMIT = /\[The points are those of commit [^\]]*\]/g;
 
 /** Matches the sentences that `describeLabs` writes about one lab. */
 const LAB_TEXT = new RegExp(`${LAB_OUTCOME.source}(${LOSSES.source}|${BARE_LOSSES.source})?`, 'g');
@@ -47,7 +56,7 @@ export function updateComment(old: string, account: Account, cell: BookCell): st
 }
 
 export function tutorsWordsIn(comment: string): string {
-  const withoutLabs = comment.replace(ERRORS, '').replace(LAB_TEXT, '');
+  const withoutLabs = comment.replace(ERRORS, '').replace(COMMIT, '').replace(LAB_TEXT, '');
   return (withoutLabs === comment ? comment : withoutLabs.replace(GRADE_TEXT, '')).trim();
 }
 
@@ -70,7 +79,8 @@ function describeLabs(student: Account): string {
     return changes === '' ? `${text}${late}.` : `${text}${late}. ${bracketed(changes)}`;
   });
   const handedIn = { ...student, labs: student.labs.filter((lab) => !isSkipped(lab)) };
-  return [...texts, ...loadingErrorTexts(resultsOf(handedIn)).map(bracketed)].join(' ');
+  const remarks = [...loadingErrorTexts(resultsOf(handedIn)), ...student.labs.flatMap(commitIn)];
+  return [...texts, ...new Set(remarks.map(bracketed))].join(' ');
 }
 
 /** The brackets show where the kit's text ends, and a tutor's begins. */
