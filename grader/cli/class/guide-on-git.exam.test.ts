@@ -173,7 +173,6 @@ async function followGuide(): Promise<void> {
         grades[at] = row[column] ? `${Number(row[column])}` : (grades[at] ?? '');
     }
   }
-  if (process.env['SAID']) writeFileSync(process.env['SAID'], `${term}\n${said}`);
   const expected = Object.entries(CLASS).flatMap(([members, [, ...grades]]) =>
     members.split('+').map((login) => [login, grades]),
   );
