@@ -135,6 +135,12 @@ function smallCourse(): string {
   return stringify(course);
 }
 
+/** Returns the options of Node.js that set the clock of a command. */
+function clockAt(time: string): readonly string[] {
+  const script = `const { now } = Date, shift = ${Date.parse(time)} - now(); Date.now = () => now() + shift;`;
+  return ['--import', `data:text/javascript,${script}`];
+}
+
 async function followGuide(): Promise<void> {
   const term = newFolder();
   writeFileSync(join(term, 'course.yaml'), smallCourse());
@@ -142,10 +148,10 @@ async function followGuide(): Promise<void> {
   const commands = section.match(/(?<=^ {4}raft-lab ).*/gm) ?? [];
   const entries = new Map(LOGINS.map((login) => [login, ['', '']]));
   const exitCodes: unknown[] = [];
-  let said = '';
+  let [said, time] = ['', ''];
   for (const command of commands) {
     const [, verb, download = ''] = command.split(' ');
-    const time = DOWNLOADS[download] ?? '';
+    time = DOWNLOADS[download] ?? time;
     if (verb === 'grade') writeDownload(join(term, download), time);
     const rows = [...entries].map(
       ([login, grades], at) => `"Doe, ${login}",${4100 + at},,${login}@example.edu,A,${grades}`,
@@ -155,13 +161,9 @@ async function followGuide(): Promise<void> {
       'Points Possible,,,,,20,20',
     ];
     writeFileSync(join(term, 'gradebook.csv'), [...head, ...rows].join('\n'));
-    const words = command.replace('--downloaded now', `--downloaded ${time}`).split(' ');
+    const words = [...clockAt(time), resolve('grader/cli/raft-lab.mjs'), ...command.split(' ')];
     const options = { cwd: term, reject: false, all: true } as const;
-    const { exitCode, all } = await execa(
-      process.execPath,
-      [resolve('grader/cli/raft-lab.mjs'), ...words],
-      options,
-    );
+    const { exitCode, all } = await execa(process.execPath, words, options);
     exitCodes.push(exitCode);
     said += `$ ${command}\n${all}\n`;
     if (verb === 'grade') continue;
@@ -180,6 +182,9 @@ async function followGuide(): Promise<void> {
   expect(said.slice(said.lastIndexOf('$ class'))).toMatch(
     /lacked it\.\n {2}Doe, lee, lab 2A: .*1 grade waits/s,
   );
+  // Only that doubt ever appears.
+  expect(exitCodes, said).toEqual([0, 0, 0, 3, 0, 3, 0, 3]);
+  expect(said.match(/\d+ grades? waits?/g)).toEqual(Array(3).fill('1 grade waits'));
   // Each download takes two commands.
   expect(commands).toHaveLength(2 * Object.keys(DOWNLOADS).length);
   expect(new Set(commands.join(' ').match(/--\w+/g)).size).toBe(4);
