@@ -26,6 +26,7 @@ interface Rules {
   readonly late?: Partial<CourseLatePolicy> | null;
   readonly hasDueDates?: boolean;
   readonly selected?: readonly string[];
+  readonly downloads?: number;
   /** Grades the later download first. */
   readonly isReversed?: boolean;
 }
@@ -49,9 +50,8 @@ async function gradingOf(
   let last: ExaminedRepository = { history: NO_COMMITS, selected: [] };
   let downloadedAt: number | undefined;
   const examined = new Set<string>();
-  for (const time of rules.isReversed
-    ? term.downloadsOf(lab).toReversed()
-    : term.downloadsOf(lab)) {
+  const times = term.downloadsOf(lab).slice(0, rules.downloads);
+  for (const time of rules.isReversed ? times.toReversed() : times) {
     const all = term
       .branchAt(story, time)
       .map((at) => ({ id: `${at}`, time: iso(nth(story, at).time) }));
@@ -248,6 +248,13 @@ describe('the commit that counts', () => {
       expect(await of2A(story)).toBe(date < '2026' ? 60 : 0);
     },
   );
+
+  it('gives no 0 before the download after the last late day', async () => {
+    const early = { downloads: 1 };
+    expect(await of2A(storyOf(['0/0', -1]), early)).toContain('nothing shows that the download');
+    expect(await of2A(storyOf(), early)).toContain('nothing shows that the download');
+    expect([await of2A(storyOf(['60/0', -1]), early), await of2A(storyOf())]).toEqual([60, 0]);
+  });
 
   it('stays after a forced push', async () => {
     expect(await of2A(storyOf(['90/0', -1], ['90/0', 2 * (DAY / HOUR), { parents: [0] }]))).toBe(

@@ -267,7 +267,7 @@ function beginLab(
   const rows = work === null ? [] : calendar.rowsOf(work);
   const isReopened = listed.some((row) => row.isReopened);
   const early =
-    upload === null || (work?.commit?.isUntouched && due !== undefined)
+    upload === null || (due !== undefined && hasNotBegun(work, points))
       ? doubtAboutAbsence(calendar.dueIn(id), { policy, now, grading, rows, isReopened })
       : doubtAboutDueDate(calendar.dueIn(id), {
           now,
@@ -282,6 +282,15 @@ function beginLab(
     ...{ days: 0, percent: 100, penalty: 0 },
     isMarkedLate: upload !== null && isMarkedLate(upload, rows),
   };
+}
+
+/**
+ * True for a repository that may have no work for a lab yet. It exists before the student hands in anything, with the
+ * skeleton or with earlier labs. A stated time of the download tells whether its 0 points are final.
+ */
+function hasNotBegun(work: StudentWork | null, points: number): boolean {
+  if (work?.commit === undefined) return false;
+  return work.commit.isUntouched || (points === 0 && work.grading.downloadedAt !== undefined);
 }
 
 /** True if the platform calls an upload late. Its newest worksheet counts before its download. */
