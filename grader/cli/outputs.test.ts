@@ -5,7 +5,7 @@ import { raftLab } from './raft-lab.ts';
 
 /** The options whose value is no path. */
 const NO_PATHS = `--address --attempt --audience --bases --behaviours --columns --date-order --depth --due --encoding --failures
-  --downloaded --for --forget --into --jobs --lab --language --minutes --model --mutant --only --out-of --past --port --reads --repaired --reverted --replace --safety-cap --salt
+  --downloaded --for --forget --into --jobs --lab --language --minutes --model --mutant --only --out-of --past --points --port --reads --repaired --reverted --replace --safety-cap --salt
   --sample --sample-seed --sandbox --scenario --seconds --seed --seeds --servers --shard --stage --states --step --student
   --test --to --traces --url --variant --with --workers`;
 
