@@ -4,7 +4,7 @@ import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 import { UsageError } from '../command-line.ts';
 
-export interface StatedTime {
+export interface DownloadTime {
   /** In milliseconds. */
   readonly time: number;
   readonly isNow?: boolean;
@@ -19,7 +19,7 @@ export function readDownloaded(
   text: string | undefined,
   labs: readonly Lab[],
   course: Course | undefined,
-): StatedTime | undefined {
+): DownloadTime | undefined {
   if (text === undefined) return undefined;
   if (text.toLowerCase() === 'now') return { time: Date.now(), isNow: true };
   const due = course?.labs.find((lab) => lab.due && labs.some(({ id }) => id === lab.id))?.due;

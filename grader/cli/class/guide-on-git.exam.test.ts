@@ -180,7 +180,7 @@ async function followGuide(): Promise<void> {
   );
   expect([...entries], said).toEqual(expected);
   expect(said.slice(said.lastIndexOf('$ class'))).toMatch(
-    /lacked it\.\n {2}Doe, lee, lab 2A: .*1 grade waits/s,
+    /lacked it\.\n {2}Doe, lee .*, lab 2A: .*1 grade waits/s,
   );
   // Only that doubt ever appears.
   expect(exitCodes, said).toEqual([0, 0, 0, 3, 0, 3, 0, 3]);

@@ -23,7 +23,7 @@ import { courseFileFrom } from '../common/course.ts';
 import { linkKit } from '../common/link-kit.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
-import type { StatedTime } from './downloaded.ts';
+import type { DownloadTime } from './downloaded.ts';
 
 /** The exit code if some submissions could not be read or, with `--check`, cannot run. */
 export const UNREADABLE = 3;
@@ -31,10 +31,18 @@ export const UNREADABLE = 3;
 /** The settings of a grading that come from the command line. */
 export type GradingChoice = Omit<
   ClassGrading,
-  'programs' | 'kit' | 'skeleton' | 'reference' | 'now' | 'print' | 'courseFile' | 'termFolder'
+  | 'programs'
+  | 'kit'
+  | 'skeleton'
+  | 'reference'
+  | 'now'
+  | 'print'
+  | 'courseFile'
+  | 'downloadedAt'
+  | 'termFolder'
 > &
   Pick<GradedDownload, 'worksheet'> & {
-    readonly downloadedAt: StatedTime | undefined;
+    readonly downloadedAt: DownloadTime | undefined;
   };
 
 /** Grades a class, prints a summary that names each submission without a grade, and sets the exit code. */
@@ -70,6 +78,7 @@ async function completed(
     course: course?.course.file,
     termFolder: termOf(choice, course),
     dates: course?.course,
+    downloadedAt: choice.downloadedAt?.time,
     downloadedBefore: await earlierDownloadTime(choice, course),
     courseFile: courseFileFrom(choice.out, course),
     programs: await buildPrograms(),
