@@ -5,7 +5,8 @@
  * 2. `storedLab` applies the course's weights and the cap. `upload-doubts.ts` checks that these points are the
  *    student's, and that a 0 for a missing upload is true.
  * 3. `afterLateDays` spends the budget of late days, and subtracts the penalty.
- * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best.
+ * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best. `withBestCommits`
+ *    does that for the commits of a repository.
  * 5. `afterCorrections` applies the instructor's corrections.
  */
 import { extraCreditOf } from '../../grade/course/course.ts';
@@ -21,6 +22,7 @@ import { listedFor } from '../uploads/uploads.ts';
 import { doubtAboutAbsence } from './absence.ts';
 import type { Account, AccountStep, LabAccount } from './account.ts';
 import { withBestAttempts } from './best-attempt.ts';
+import { type ChoiceRules, labsToImportAgain, withBestCommits } from './commits/best-commits.ts';
 import { afterCorrections, assignCorrections } from './corrections.ts';
 import { STILL_OPEN } from './doubt.ts';
 import type { Facts } from './facts.ts';
@@ -102,6 +104,7 @@ export function computeAccounts(
   const context = { gradings, selected, named, dates, columns: titled, facts };
   const all = termListsOf({ given: book.lists, stored }, context);
   const { rowsOf, lists } = listedUploads(all, students, facts);
+  stateIgnoredTimes(lists, facts);
   const extensionOf = readExtensions(students, policy);
   const correctionsOf = assignCorrections(book.corrections, { students, gradings }, facts);
   const term: TermContext = {
@@ -122,7 +125,8 @@ export function computeAccounts(
     if (needed?.includes(student.id) === false) return { ...student, labs: [] };
     const corrections = correctionsOf(student);
     const calendar: StudentCalendar = {
-      rowsOf: ({ grading }) => rowsOf(student, grading),
+      // A commit has its own time, whatever a list says.
+      rowsOf: ({ grading, commit }) => (commit === undefined ? rowsOf(student, grading) : []),
       dueIn: (lab) =>
         studentDueDate(
           dates.get(lab) ?? NO_DUE_DATE,
@@ -131,12 +135,22 @@ export function computeAccounts(
         ),
       isSettled: (lab) => corrections.some((row) => row.lab === lab && row.isTotal),
     };
-    const labs = withBestAttempts(student.works, dates, (works) => {
+    const labsOf = (works: readonly StudentWork[]): readonly LabAccount[] => {
       const begun = ids.map((id) => beginLab(works, id, { student, calendar, term }));
       return policy === null || policy.by === 'platform'
         ? begun
         : afterLateDays(begun, calendar, { policy, dates, withoutResults });
-    });
+    };
+    const rules: ChoiceRules = {
+      ...{ policy, dates, extraCredit: term.extraCredit },
+      dueIn: calendar.dueIn,
+      labsOf: (works) => withBestAttempts(works, dates, labsOf),
+    };
+    const labs = withBestCommits(student.works, rules);
+    for (const id of labsToImportAgain(labs, { works: student.works, selected }, rules))
+      facts.list(`Import lab ${id} again, because its late days have gone to this lab`, [
+        shownName(student.id),
+      ]);
     return { ...student, labs: labs.map((lab) => afterCorrections(lab, corrections)) };
   });
   return { accounts, lists };
@@ -168,6 +182,15 @@ function possiblePoints(lab: string, students: readonly Student[], scoring: Scor
     if (stored !== null) return stored.possible;
   }
   return 0;
+}
+
+function stateIgnoredTimes(lists: readonly TermList[], facts: Facts): void {
+  for (const { path, submissions } of lists.flatMap(({ gradings }) => gradings)) {
+    if (submissions.some(({ commit }) => commit !== undefined))
+      facts.state(
+        `The repositories in ${path} have the times of their commits, and not of a list.`,
+      );
+  }
 }
 
 function classDateIn({ stored, gradings }: TermList, dates: DueDates): ClassDueDate | null {
@@ -226,6 +249,7 @@ function beginLab(
   const doubts =
     work !== null && upload !== null
       ? [
+          work.commit?.doubt,
           doubtAboutUpload(work, upload, points),
           // A newer upload can have better code.
           points < possible
@@ -243,7 +267,7 @@ function beginLab(
   const rows = work === null ? [] : calendar.rowsOf(work);
   const isReopened = listed.some((row) => row.isReopened);
   const early =
-    upload === null
+    upload === null || (due !== undefined && hasNotBegun(work, points))
       ? doubtAboutAbsence(calendar.dueIn(id), { policy, now, grading, rows, isReopened })
       : doubtAboutDueDate(calendar.dueIn(id), {
           now,
@@ -258,6 +282,15 @@ function beginLab(
     ...{ days: 0, percent: 100, penalty: 0 },
     isMarkedLate: upload !== null && isMarkedLate(upload, rows),
   };
+}
+
+/**
+ * True for a repository that may have no work for a lab yet. It exists before the student hands in anything, with the
+ * skeleton or with earlier labs. A stated time of the download tells whether its 0 points are final.
+ */
+function hasNotBegun(work: StudentWork | null, points: number): boolean {
+  if (work?.commit === undefined) return false;
+  return work.commit.isUntouched || (points === 0 && work.grading.downloadedAt !== undefined);
 }
 
 /** True if the platform calls an upload late. Its newest worksheet counts before its download. */

@@ -7,8 +7,14 @@ import {
   gradeClass,
   outcomeIfUnchanged,
 } from '../../class/grade-class.ts';
+import { termHashesOf } from '../../class/term.ts';
 import { termFor, termOfResults } from '../../class/term-file/place.ts';
-import { type GradedDownload, recordGrading } from '../../class/term-file/record-grading.ts';
+import {
+  type GradedDownload,
+  recordGrading,
+  statedTime,
+} from '../../class/term-file/record-grading.ts';
+import { readTermFacts } from '../../class/term-file/store.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
@@ -17,7 +23,7 @@ import { courseFileFrom } from '../common/course.ts';
 import { linkKit } from '../common/link-kit.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
-import type { StatedTime } from './downloaded.ts';
+import type { DownloadTime } from './downloaded.ts';
 
 /** The exit code if some submissions could not be read or, with `--check`, cannot run. */
 export const UNREADABLE = 3;
@@ -25,10 +31,18 @@ export const UNREADABLE = 3;
 /** The settings of a grading that come from the command line. */
 export type GradingChoice = Omit<
   ClassGrading,
-  'programs' | 'kit' | 'skeleton' | 'reference' | 'now' | 'print' | 'courseFile' | 'termFolder'
+  | 'programs'
+  | 'kit'
+  | 'skeleton'
+  | 'reference'
+  | 'now'
+  | 'print'
+  | 'courseFile'
+  | 'downloadedAt'
+  | 'termFolder'
 > &
   Pick<GradedDownload, 'worksheet'> & {
-    readonly downloadedAt: StatedTime | undefined;
+    readonly downloadedAt: DownloadTime | undefined;
   };
 
 /** Grades a class, prints a summary that names each submission without a grade, and sets the exit code. */
@@ -63,6 +77,9 @@ async function completed(
     ...choice,
     course: course?.course.file,
     termFolder: termOf(choice, course),
+    dates: course?.course,
+    downloadedAt: choice.downloadedAt?.time,
+    downloadedBefore: await earlierDownloadTime(choice, course),
     courseFile: courseFileFrom(choice.out, course),
     programs: await buildPrograms(),
     kit: await thisKit(),
@@ -76,6 +93,16 @@ async function completed(
 function termOf({ out, earlier }: GradingChoice, course: AppliedCourse | null): string | undefined {
   const courseFile = course?.course.file;
   return (earlier && termOfResults(earlier.from, courseFile)) ?? termFor(out, courseFile);
+}
+
+/** Returns the latest time that the instructor has stated for a download behind the earlier results. */
+async function earlierDownloadTime(
+  choice: GradingChoice,
+  course: AppliedCourse | null,
+): Promise<number | undefined> {
+  const term = termOf(choice, course);
+  if (choice.earlier === null || term === undefined) return undefined;
+  return statedTime(await readTermFacts(term), await termHashesOf(choice.earlier.from));
 }
 
 async function conclude(
