@@ -60,7 +60,10 @@ const repairedOption = () =>
   new Option('--repaired <students...>', 'you have changed their code; it keeps its time');
 
 const revertedOption = () =>
-  new Option('--reverted <students...>', 'they have gone back to code that they had replaced');
+  new Option(
+    '--reverted <students...>',
+    'they have gone back to earlier code, or you undo a repair',
+  );
 
 const wholeClassOption = () =>
   new Option('--whole-class', 'drop the earlier submissions that are not in <submissions>');

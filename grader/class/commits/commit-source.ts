@@ -63,7 +63,9 @@ class CommitSource {
     this.#submission = submission;
     this.#opener = opener;
     this.#stored = isEarlier ? attempts : storedAttempts;
-    this.#before = this.#stored.at(-1)?.record?.history;
+    const before = this.#stored.at(-1)?.record?.history;
+    const isUndone = submission.isReverted && submission.clone !== undefined;
+    this.#before = before && isUndone ? mapCommits(before, withoutRepair) : before;
     for (const commit of commitsIn(this.#before ?? NO_COMMITS)) {
       const repair = this.#storedCode(commit);
       if (commit.original && repair) this.#repairs.set(commit.original, repair);
@@ -130,8 +132,10 @@ class CommitSource {
     if (files === undefined || committed === null) return null;
     const changed = await this.#openFiles(files);
     if (changed.code.size === 0 || haveSameCode(committed, changed)) return null;
-    // Commits without a Raft can have the same hash and different files.
-    const original = committed.problem === null ? committed.hash : checkedOut.id;
+    // Commits without a Raft can have the same hash and different files. And a student can add a file to the checkout
+    // only, with a submodule or a link to a link. It must not get the time of an earlier commit.
+    const hasNewFile = [...changed.code.keys()].some((name) => !committed.code.has(name));
+    const original = committed.problem === null && !hasNewFile ? committed.hash : checkedOut.id;
     this.#repairs.set(original, files);
     return original;
   }
@@ -155,6 +159,10 @@ class CommitSource {
   #storedCode({ code }: Commit): Attempt | undefined {
     return this.#stored.find(({ record }) => record && codeHashOf(record) === code);
   }
+}
+
+function withoutRepair({ original, ...commit }: Commit): Commit {
+  return original === undefined ? commit : withoutOutcome(commit);
 }
 
 /** Ignores the ends of lines, because Git on Windows changes them in a checkout. */

@@ -98,8 +98,9 @@ function examineRepository(
 
 function outcomeOf({ earned, points, labs }: Grade, { problem }: OpenSubmission): CommitOutcome {
   if (earned >= points) return 'full';
-  const isBroken = problem !== null || labs.some((lab) => unplayable({ labs: [lab] }) !== null);
-  return isBroken ? 'broken' : 'loads';
+  const loading = labs.filter((lab) => unplayable({ labs: [lab] }) === null);
+  if (problem !== null || loading.length === 0) return 'broken';
+  return loading.length < labs.length ? 'partial' : 'loads';
 }
 
 /** Returns the points after the penalty, with the latest due date of any member and the whole budget of late days. */

@@ -13,10 +13,10 @@ export interface DatedCommit {
 }
 
 /**
- * `full`: the code has all points. `loads`: it has fewer. `broken`: there is no Raft, or a part does not compile or
- * load. `untouched`: it is the unchanged skeleton.
+ * `full`: the code has all points. `loads`: it has fewer. `partial`: one lab loads, and another does not.
+ * `broken`: there is no Raft, or no lab loads. `untouched`: it is the unchanged skeleton.
  */
-export const OUTCOMES = ['full', 'loads', 'broken', 'untouched'] as const;
+export const OUTCOMES = ['full', 'loads', 'partial', 'broken', 'untouched'] as const;
 
 export type CommitOutcome = (typeof OUTCOMES)[number];
 

@@ -53,9 +53,16 @@ export function joinHistories(
   ): readonly Commit[] => {
     const unlisted = commits.filter(({ id }) => !listed.has(id));
     for (const { id } of unlisted) listed.add(id);
+    const periodsOf = ({ time }: Commit): string =>
+      calendars.map(({ periodOf }) => periodOf(time)).join();
+    const newest = new Map(
+      newestFirst(later)
+        .toReversed()
+        .map((one) => [periodsOf(one), one.time]),
+    );
     return unlisted.filter(
       (commit) =>
-        commit.original !== undefined || !later.some((one) => replaces(one, commit, calendars)),
+        commit.original !== undefined || (newest.get(periodsOf(commit)) ?? '') <= commit.time,
     );
   };
   // Only a commit that is certainly newer replaces one that has left the branch.
@@ -81,18 +88,6 @@ export function joinHistories(
 function asLacked(commit: Commit, downloadedAt: number | undefined): Commit {
   if (downloadedAt === undefined || Date.parse(commit.time) >= downloadedAt) return commit;
   return { ...commit, lackedAt: new Date(downloadedAt).toISOString().replace(/\.\d+Z$/, 'Z') };
-}
-
-/** True if the first commit is later than the second, and in the same period. */
-function replaces(
-  later: DatedCommit,
-  commit: DatedCommit,
-  calendars: readonly Calendar[],
-): boolean {
-  return (
-    later.time > commit.time &&
-    calendars.every(({ periodOf }) => periodOf(later.time) === periodOf(commit.time))
-  );
 }
 
 export function withoutOutcome({ code: _, outcome: __, ...commit }: Commit): Commit {

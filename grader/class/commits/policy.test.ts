@@ -66,11 +66,12 @@ async function gradingOf(
     last = await examineCommits(joined, selections, async ({ id }) => {
       const { kind } = nth(story, Number(id));
       const unusable = kind === 'skeleton' ? 'untouched' : 'broken';
+      const usable = kind.endsWith('/partial') ? 'partial' : 'loads';
       const points = pointsOf(kind, lab);
       examined.add(kind);
       return {
         code: kind,
-        outcome: points === null ? unusable : points === 100 ? 'full' : 'loads',
+        outcome: points === null ? unusable : points === 100 ? 'full' : usable,
       };
     });
     downloadedAt = Math.max(time, downloadedAt ?? 0);
@@ -169,6 +170,10 @@ describe('the commit that counts', () => {
     const comment = updateComment('', account, { column, kind: 'new', grade: 60 }) ?? '';
     expect(comment).toContain(`[${lab?.steps[0]?.text}] Your grade: 60`);
     expect(tutorsWordsIn(comment)).toBe('');
+  });
+
+  it('is the newest one in which some lab loads, if that has more points', async () => {
+    expect(await of2A(storyOf(['20/0', -90], ['70/0/partial', -5], ['broken', -1]))).toBe(70);
   });
 
   it('needs no grade of a commit after one with all points, or after the last late day', async () => {

@@ -15,7 +15,11 @@ export function concernsAboutCommits({ history, commit }: SubmissionRecord): rea
   const examined = commitsIn(history).filter(({ outcome }) => outcome !== undefined);
   const graded = examined.find(({ id }) => id === commit);
   const hasLaterBroken = examined.some(
-    ({ outcome, time }) => outcome === 'broken' && graded && isUsable(graded) && time > graded.time,
+    ({ outcome, time }) =>
+      (outcome === 'broken' || outcome === 'partial') &&
+      graded &&
+      isUsable(graded) &&
+      time > graded.time,
   );
   const isRemoved = graded !== undefined && !history.branch.includes(graded);
   // Each item is a text if the concern applies.

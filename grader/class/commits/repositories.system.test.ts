@@ -136,6 +136,14 @@ describe('a class of repositories', () => {
       expect(await retest.attemptsOf(id)).toEqual(await attemptsOf(id));
   });
 
+  it('drops a repair with --reverted', async () => {
+    const second = newFolder();
+    repository(second, 'cy', [IN_TIME, RAFTS.broken], [DAY_9, RAFTS.correct]);
+    const { attemptsOf, from } = await grade(second, { earlier: first.earlier, reverted: ['cy'] });
+    expect(await attemptsOf('cy')).toEqual([[ids.cy[1], 0]]);
+    expect(await from.readRecord('cy')).not.toHaveProperty('isRepaired');
+  });
+
   it('refuses a repair that names no commit', async () => {
     const repaired = newFolder();
     cpSync(join(folder, 'cy/skeleton'), join(repaired, 'cy'), { recursive: true });
@@ -143,6 +151,19 @@ describe('a class of repositories', () => {
       'cy is a repository. In its clone, check out the commit to repair',
     );
   });
+});
+
+it("gives late code no earlier time, although its links make it look like the instructor's repair", async () => {
+  const folder = newFolder();
+  const real = Object.entries(RAFTS.correct).map(([path, text]) => [
+    path.replace('skeleton/', 'skeleton/real/').replace('/raft.ts', '/main.ts'),
+    text,
+  ]);
+  const entry = { 'skeleton/raft.ts': "export * from './lib/main.ts';\n" };
+  const links = { 'skeleton/a': { linkTo: 'real' }, 'skeleton/lib': { linkTo: 'a' } };
+  const late = { ...entry, ...Object.fromEntries(real), ...links };
+  const [, inTime] = repository(folder, 'ada', [IN_TIME, entry], [DAY_9, late]);
+  expect(await (await grade(folder)).attemptsOf('ada')).toEqual([[inTime, 0]]);
 });
 
 it('says so if a repair or a checkout has no effect', async () => {

@@ -3,7 +3,7 @@
  * takes the one that keeps the most points.
  *
  * Each period of the calendar offers its last commit. If that does not load, the period also offers its newest commit
- * that does. Once a commit has all points, the later periods offer nothing.
+ * that does, and its newest one in which some lab does. Once a commit has all points, the later periods offer nothing.
  *
  * The selection depends on the outcomes of the commits. So a grading repeats it until none is `unexamined`.
  */
@@ -77,6 +77,9 @@ function selectIn(periods: readonly Period[]): Omit<CommitSelection, 'isTooShort
     const found = period.commits.find((commit) => commit.outcome === undefined || isUsable(commit));
     // A commit that does not load stays selected, because another lab of it may load, and because it explains a 0.
     if (last.outcome !== undefined) select(last);
+    const newer = period.commits.slice(0, found && period.commits.indexOf(found));
+    const partial = newer.find(({ outcome }) => outcome === 'partial');
+    if (partial !== undefined) select(partial);
     if (found?.outcome !== undefined) select(found);
     else if (found !== undefined) unexamined.push(found);
   }

@@ -89,6 +89,15 @@ function linkedFiles(
   if (place === '.' || link.startsWith(`${place}/`)) return [];
   if (posix.isAbsolute(target) || place.split('/').some(isIgnored))
     return [refused(link, 'is a link to a file outside its folder', 'forbidden')];
+  // In a checkout, `a/..` is another folder if `a` is a link.
+  if (
+    target
+      .replace(/^(\.\.?\/)+/, '')
+      .split('/')
+      .slice(1)
+      .includes('..')
+  )
+    return [refused(link, 'is a link with ".." after the name of a folder')];
   const linked = files
     .filter(({ path }) => `${path}/`.startsWith(`${place}/`))
     .map((file) => ({ ...file, path: `${link}${file.path.slice(place.length)}` }));

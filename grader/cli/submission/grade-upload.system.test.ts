@@ -50,10 +50,14 @@ it('a course file counts only if --course names it', async () => {
 });
 
 it('a course file in the upload does not reach a platform through convert either', async () => {
-  const { run } = upload({ 'course.yaml': COURSE });
+  const { folder, run } = upload({ 'course.yaml': COURSE });
   const refusal = { code: 2, text: expect.stringContaining('a student may have written it') };
   expect(await run(GRADE)).toMatchObject({ ...refusal, score: null });
-  expect(await run(['convert', 'grade.json', '--to', 'gradescope'])).toMatchObject(refusal);
+  rmSync(join(folder, 'course.yaml'));
+  await run(GRADE);
+  writeFileSync(join(folder, 'course.yaml'), COURSE);
+  const { text } = await run(['convert', 'results.json', '--to', 'gradescope']);
+  expect(text).toMatch(/"score": 4,/);
 });
 
 it('a module without its source earns nothing', async () => {
