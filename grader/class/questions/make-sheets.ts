@@ -29,7 +29,7 @@ export interface StudentSheet {
   readonly examinee: Examinee;
   readonly sheet: QuestionSheet;
   /** True if the sheet is empty after an error of the kit or the machine. */
-  readonly isFault: boolean;
+  readonly isFault?: boolean;
 }
 
 /** Returns the sheets in the order of the students. */
