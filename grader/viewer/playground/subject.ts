@@ -4,6 +4,7 @@
  */
 
 import type { Subject } from '../../run/subject.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
 import type { Guarded } from '../../sandbox/compile/instrument.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 import { unconfined } from '../../sandbox/load/built-ins.ts';
@@ -16,7 +17,7 @@ import { evaluateScript } from './evaluate.ts';
  * Compiles a submission. Its code can do whatever the calling page or worker may do. So load a student's code only in a
  * worker that cannot send requests.
  *
- * @throws {@link SubmissionError} if it exports no valid `raft`.
+ * @throws {@link SubmissionError} if it throws while it loads, or exports no valid `raft`.
  */
 export function subjectOf(submission: CompiledCode): Subject {
   if ('wasm' in submission) return moduleSubject(submission);
@@ -31,6 +32,10 @@ export function subjectOf(submission: CompiledCode): Subject {
   };
   // Starts one server now, so that an invalid export fails here and not in the middle of a run.
   const firstServer = 0;
-  boot(firstServer);
+  try {
+    boot(firstServer);
+  } catch (error) {
+    throw error instanceof SubmissionError ? error : new SubmissionError(`${error}`);
+  }
   return { boot, explain: (thrown) => explainError(thrown, bundle) };
 }
