@@ -57,6 +57,8 @@ Points Possible,,,,,20
       '1',
       '--roster',
       roster,
+      '--downloaded',
+      'now',
       '--out',
       term.at(out),
     );
