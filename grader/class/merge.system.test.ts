@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { buildPrograms } from '../grade/build.ts';
 import { gradeClass } from './grade-class.ts';
@@ -15,7 +15,7 @@ it('two shards merge into the files of the whole class, also in folders that mac
     writeFileSync(join(folder, '.DS_Store'), '');
   }
   const grading = gradingOf({ folder: writeBroken(), out: whole, programs: await buildPrograms() });
-  await gradeClass(grading);
+  await gradeClass({ ...grading, termFolder: dirname(whole) });
   await gradeClass({ ...grading, out: first, shard: { index: 1, of: 2 } });
   await gradeClass({ ...grading, out: second, shard: { index: 2, of: 2 } });
   expect(await merge([second, first], merged)).toBe(2);
