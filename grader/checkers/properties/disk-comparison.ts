@@ -17,11 +17,11 @@ import { type LocatedFault, located, type WrongPart } from '../property.ts';
 export const DUMMY_ADVICE =
   'The persisted log has one entry too many, at its start. Do not persist a dummy entry.';
 
-/** What to write in place of a dummy entry in the state. */
+/** The advice for a dummy entry in the state. */
 export const DUMMY_IN_STATE =
   'Start with an empty log instead. Entry i is then at position i - 1, and index 0 has term 0 without an entry';
 
-/** What to write in place of a dummy entry on the disk. */
+/** The advice for a dummy entry on the disk. */
 export const DUMMY_ON_DISK = 'Persist the log as it is in the state, without that entry';
 
 /** True if a log begins with an entry of term 0. No leader has that term, so the entry is a dummy. */

@@ -27,7 +27,7 @@ export interface Spot {
   readonly topic: string;
   /** A sheet avoids two spots of one family, because their questions are alike. */
   readonly family?: string;
-  /** What the paper demands here, and why. */
+  /** The rule of the paper for this case, and its reason. */
   readonly idea: string;
   /** The size of the cluster; 3 by default. */
   readonly servers?: number;
