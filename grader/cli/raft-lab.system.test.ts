@@ -1,9 +1,12 @@
-import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
+import { readdir, readFile, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { build } from 'esbuild';
 import { describe, expect, it } from 'vitest';
 import { keepingParse } from '../formal/tla/kept.ts';
 import { tlaParser } from '../formal/tla/load.ts';
+import { OPTIONS } from '../grade/build.ts';
 import { gradingCode } from '../grade/kit-hash.ts';
+import { ALL_PROGRAMS } from '../publish/handout/engine.ts';
 import {
   builds,
   cache,
@@ -13,6 +16,13 @@ import {
   raftLab,
   removeAtEnd,
 } from '../testing/launcher.test-helper.ts';
+
+const PROGRAMS = [
+  ...ALL_PROGRAMS,
+  'grader/bench/measure.ts',
+  'grader/bench/pace.ts',
+  'grader/mutants/worker.ts',
+];
 
 removeAtEnd();
 
@@ -35,11 +45,19 @@ describe('the start of raft-lab', () => {
     expect(await raftLab(...run, 'process')).toBe(text);
   });
 
-  it('watches every file that the hash of the kit covers', async () => {
-    const { paths } = JSON.parse(await readFile(join(cache, 'raft-lab-kit/stamp.json'), 'utf8'));
+  it('watches every file of the hash of the kit, and of the programs that it caches', async () => {
+    const { sources } = JSON.parse(await readFile(join(cache, 'raft-lab-kit/stamp.json'), 'utf8'));
     const { files } = await gradingCode('.');
-    const sources = files.map((file) => join(file)).filter((file) => file !== '<stdin>');
-    expect(paths).toEqual(expect.arrayContaining(sources));
+    const { metafile } = await build({
+      ...OPTIONS,
+      entryPoints: PROGRAMS,
+      outdir: '.',
+      write: false,
+    });
+    const unwatched = [...files, ...Object.keys(metafile.inputs)].filter(
+      (file) => !/^<stdin>|node_modules/.test(file) && !(join(file) in sources),
+    );
+    expect(unwatched).toEqual([]);
   });
 
   it('does not build again if only the time of a file has changed', async () => {
@@ -47,6 +65,16 @@ describe('the start of raft-lab', () => {
     await utimes(join(kit, 'grader/cli/doctor.ts'), 1, 1);
     await raftLab('--help');
     expect(await builds()).toEqual(before);
+  });
+
+  it('builds a program again after an edit that keeps the size and the time of its file', async () => {
+    const source = join(kit, 'grader/cli/entries/worker.ts');
+    const text = await readFile(source, 'utf8');
+    const { mtime } = await stat(source);
+    await writeFile(source, `!${text.slice(1)}`);
+    await utimes(source, mtime, mtime);
+    const grading = raftLab('grade', 'reference', '--scenario', '2A.1', '--seeds', '1');
+    await expect(grading).rejects.toThrow('grader/cli/entries/worker.ts:1');
   });
 });
 
