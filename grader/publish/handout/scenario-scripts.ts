@@ -29,6 +29,9 @@ import { anchorOf, type LabScripts } from './scenario-page.ts';
 /** The files whose declarations a page explains: `labs/`, `grader/run/scenario.ts` and `grader/service/`. */
 const EXPLAINED = /^(labs\/|grader\/(run\/scenario\.ts|service\/))/;
 
+/** Matches the key of a row, such as `'2A.1'`, and captures its lab. */
+const ROW_KEY = /['"]([\dA-Z]+)\.\w+['"]/;
+
 /** Returns the scripts by the ids of their labs. */
 export async function readScripts(): Promise<Readonly<Record<string, LabScripts>>> {
   // The native compiler runs in a process of its own. Its synchronous interface hangs under Wine.
@@ -46,15 +49,22 @@ async function scriptsIn(program: Program): Promise<Readonly<Record<string, LabS
   // Each file is fetched here, and only once. So a helper is always the same object.
   const names = (await program.getSourceFileNames()).filter((name) => EXPLAINED.test(inKit(name)));
   const files = await Promise.all(names.map((name) => program.getSourceFile(name)));
-  const rows = files
-    .flatMap((file) => (file && inKit(file.fileName).startsWith('labs/') ? file : []))
-    .flatMap(nodesIn)
-    .filter(ts.isPropertyAssignment);
-  // The key of a row begins with its lab, as in `'2A.1'`.
-  const rowsOf = (lab: string) =>
-    rows.filter(({ name }) => ts.isStringLiteral(name) && name.text.startsWith(`${lab}.`));
-  const labs = allLabs.map(async ({ id }) => [id, await formatScripts(rowsOf(id), checker)]);
+  const rows = files.flatMap((file) =>
+    file && inKit(file.fileName).startsWith('labs/') ? rowsIn(file) : [],
+  );
+  const rowsByLab = Map.groupBy(rows, ({ name }) => ROW_KEY.exec(name.getText())?.[1]);
+  const labs = allLabs.map(async ({ id }) => [
+    id,
+    await formatScripts(rowsByLab.get(id) ?? [], checker),
+  ]);
   return Object.fromEntries(await Promise.all(labs));
+}
+
+/** Returns the rows below a node. It skips code without a key, because fetching each node takes time. */
+function rowsIn(node: ts.Node): readonly ts.PropertyAssignment[] {
+  if (!ROW_KEY.test(node.getSourceFile().text.slice(node.pos, node.end))) return [];
+  if (ts.isPropertyAssignment(node) && ROW_KEY.test(node.name.getText())) return [node];
+  return childrenOf(node).flatMap(rowsIn);
 }
 
 /** Formats the scripts of one lab's rows, and all helpers that they use. */
@@ -69,8 +79,9 @@ async function formatScripts(
    * @param end - The position at which to cut the code, to hide a body. Cut code gets no links.
    */
   const format = async (nodes: readonly ts.Node[], end?: number): Promise<string> => {
-    const searched = end === undefined ? nodes.flatMap(nodesIn) : [];
-    const used = (await helpersAt(searched, checker)).filter((helper) => !nodes.includes(helper));
+    const searched = end === undefined ? nodes : [];
+    const named = await flatMapAsync(searched, (node) => helpersIn(node, checker));
+    const used = named.filter((helper) => !nodes.includes(helper));
     for (const helper of used) usedHelpers.add(helper);
     const links = [...new Set(used.map(nameOf))].map((name) => `[${name}](#${anchorOf(name)})`);
     const code = nodes.map((node) => codeOf(node, end)).join(',\n');
@@ -218,12 +229,32 @@ function statementOf(node: ts.Node): ts.Node {
   return ts.isVariableDeclaration(node) ? node.parent.parent : node;
 }
 
+/** The results of {@link helpersIn}. Most helpers appear on the pages of several labs. */
+const helpersByNode = new WeakMap<ts.Node, Promise<readonly ts.Declaration[]>>();
+
+/** Returns the declarations of the helpers that the code of a node names. */
+function helpersIn(node: ts.Node, checker: Checker): Promise<readonly ts.Declaration[]> {
+  const helpers = helpersByNode.get(node) ?? helpersAt(nodesIn(node), checker);
+  helpersByNode.set(node, helpers);
+  return helpers;
+}
+
 /** Returns a node and all its descendants. */
 function nodesIn(node: ts.Node): readonly ts.Node[] {
-  const nodes = [node];
-  // `forEachChild` stops when its callback returns a truthy value, so `void` drops the result of `push`.
-  node.forEachChild((child) => void nodes.push(...nodesIn(child)));
+  const nodes: ts.Node[] = [];
+  const visit = (next: ts.Node): void => {
+    nodes.push(next);
+    next.forEachChild(visit);
+  };
+  visit(node);
   return nodes;
+}
+
+function childrenOf(node: ts.Node): readonly ts.Node[] {
+  const children: ts.Node[] = [];
+  // `forEachChild` stops when its callback returns a truthy value, so `void` drops the result of `push`.
+  node.forEachChild((child) => void children.push(child));
+  return children;
 }
 
 function inKit(path: string): string {
