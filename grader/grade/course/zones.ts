@@ -1,5 +1,6 @@
 /**
- * Named time zones such as `Europe/Berlin`, with the rules that `Intl` has for them.
+ * Named time zones such as `Europe/Berlin`, with the rules that `Intl` has for them. `Temporal` would be shorter, but
+ * a Node.js 26 that is built with a shared ICU lacks it, such as that of Homebrew or conda-forge.
  *
  * A "clock" is a local date and time of day, as the milliseconds that it would have in UTC. A "time" is a real
  * instant. At the time 11:00 UTC on a winter day, the clock of Berlin is 12:00.
