@@ -1,4 +1,4 @@
-/** Random terms in real repositories, from the downloads to the gradebook. `policy.test.ts` runs many more without Git. */
+/** Random terms in real repositories, from the downloads to the gradebook. `policy.system.test.ts` runs many more without Git. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';

@@ -1,4 +1,4 @@
-/** Grades real repositories. `policy.test.ts` has the rules that choose among their commits. */
+/** Grades real repositories. `policy.system.test.ts` has the rules that choose among their commits. */
 import {
   appendFileSync,
   cpSync,

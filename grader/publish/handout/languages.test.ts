@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { hints } from '../../../labs/hints/index.ts';
 import { jointHints } from '../../../labs/hints/joint.ts';
@@ -152,7 +153,7 @@ describe('the notes on the language', () => {
     const [, recipe = ''] = /## If you prefer classes.*?```ts\n(.*?)```/s.exec(notes) ?? [];
     const file = join(temporaryFolder(), 'recipe.ts');
     writeFileSync(file, recipe);
-    const { electionTimeout } = await import(file);
+    const { electionTimeout } = await import(pathToFileURL(file).href);
     const state = Object.freeze({ currentTerm: 1, votesGranted: Object.freeze(['s2']), log: [] });
     const step = electionTimeout(state, { id: 's1' });
     expect(step.state).toStrictEqual({ currentTerm: 2, votesGranted: ['s1'], log: [] });
