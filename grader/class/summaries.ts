@@ -16,7 +16,7 @@ import { readBrief } from './report/brief-results.ts';
 import { furtherMaps } from './report/heat-map.tsx';
 import { type Hours, hoursIn } from './report/hours.ts';
 import { reportHtml } from './report/report.tsx';
-import { CONTESTED, labsOf, playedOf, withDistinctNames } from './report/report-data.ts';
+import { CONTESTED, labsOf, playedOf, problemOf, withDistinctNames } from './report/report-data.ts';
 import type { ComparedCode } from './report/shared-parts.ts';
 import { sideBySide } from './report/side-by-side.tsx';
 import { nameWithClass, type ReportedCode, similarCode } from './report/similar-code.ts';
@@ -141,7 +141,8 @@ function gradesCsv(
       }
       const { results } = row;
       const scores = results.labs.map((lab) => lab.earned);
-      const problem = unplayable(results) ?? (isCutShort(results) ? CUT_SHORT : '');
+      const problem =
+        unplayable(results) ?? (isCutShort(results) ? CUT_SHORT : problemOf(row)) ?? '';
       const [remark = ''] = problem.split('\n');
       return [
         id,

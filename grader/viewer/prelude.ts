@@ -1,5 +1,10 @@
 /** Runs before the script of a page of the viewer or the labs. It is no module, so it also runs from a file. */
+import { keepPage } from './offline/keep-page.ts';
 import { SERVE_COMMAND, SITE_ADDRESS } from './serving.ts';
+
+// The lab page has a cache of its own, so its script element lacks `data-keeps-page`.
+const { keepsPage, worker, files } = document.currentScript?.dataset ?? {};
+if (keepsPage !== undefined) keepPage({ worker, files: files?.split(' ') });
 
 // A browser loads no module from a file.
 addEventListener('DOMContentLoaded', () => {

@@ -13,6 +13,7 @@ import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { sample, unloaded } from '../formats/samples.test-helper.ts';
 import { newFolder, stored } from '../samples.test-helper.ts';
+import { failuresPage } from './failures-page.tsx';
 import { manifest } from './report.test-helper.ts';
 import { reportHtml } from './report.tsx';
 
@@ -54,7 +55,8 @@ withBrowser('the report of a class', () => {
       const script = await viewerFile('grader/class/report/table-script.ts');
       writeFileSync(join(folder, 'report.html'), reportHtml(manifest, all, { script }));
       mkdirSync(join(folder, 'submissions/s62'), { recursive: true });
-      writeFileSync(join(folder, 'submissions/s62/failures.html'), 'failures');
+      const failures = failuresPage({ id: 's62', problem: null, labs: [], failures: [] });
+      writeFileSync(join(folder, 'submissions/s62/failures.html'), failures);
       address = pathToFileURL(join(folder, 'report.html')).href;
       browser = await openBrowser();
       page = await openPage(browser, { viewport: { width, height: 740 } });
@@ -107,15 +109,18 @@ withBrowser('the report of a class', () => {
       expect(top?.y).toBeGreaterThanOrEqual((head?.y ?? 0) + (head?.height ?? 0));
     });
 
-    it.each(['Back', 'a copied address'])(
+    it.each(['Back', 'a copied address', 'the link'])(
       'returns to the cell, the filter and the order by %s',
       async (way) => {
         const before = await names();
         const cell = page.locator('.map .chosen td a').last();
         await cell.click();
         await page.waitForURL(/failures\.html/);
-        await page.goBack();
-        if (way !== 'Back') {
+        if (way === 'the link') {
+          await page.getByRole('link', { name: 'class report' }).click();
+          await page.locator('.map .chosen').waitFor();
+        } else await page.goBack();
+        if (way === 'a copied address') {
           const copied = page.url();
           page = await openPage(browser, { viewport: { width, height: 740 } });
           await page.goto(copied);
@@ -126,6 +131,15 @@ withBrowser('the report of a class', () => {
         expect(await names()).toEqual(before);
       },
     );
+
+    it('says that the filter hides columns of the heat map, and shows them again', async () => {
+      const columns = page.locator('.map thead th:visible');
+      const before = await columns.count();
+      expect(await page.locator('#map-filter').innerText()).toMatch(/“ada” hides \d+ submissions/);
+      await page.getByRole('button', { name: 'Show all' }).click();
+      expect(await columns.count()).toBeGreaterThan(before);
+      expect(await page.locator('#map-filter').isHidden()).toBe(true);
+    });
 
     it('breaks no rule of accessibility', async () => {
       const tested = await openPage(browser, { viewport: { width, height: 740 }, bypassCSP: true });

@@ -24,6 +24,12 @@ if (where !== null && location.protocol === 'file:' && location.host === '') {
 }
 `;
 
+/** Lets the link to the class report return to the view that the user has left there. */
+const RETURN_SCRIPT = `
+const view = new URLSearchParams(location.search).get('report');
+if (view) document.querySelector('nav a').hash = view;
+`;
+
 export interface FailuresPage {
   /** The name of the submission. */
   readonly id: string;
@@ -58,7 +64,9 @@ export function failuresPage({ id, problem, labs, failures }: FailuresPage): str
     <>
       <nav>
         <Separated by=" ">
-          <a href="../../report.html">class report</a>
+          <a href={`../../report.html#${new URLSearchParams({ row: `submission/${id}` })}`}>
+            class report
+          </a>
           {['staff.txt', 'student.txt', 'after.txt'].map((name) => (
             <a href={name}>{name}</a>
           ))}
@@ -68,10 +76,10 @@ export function failuresPage({ id, problem, labs, failures }: FailuresPage): str
       {problem === null && <WithoutReport scenarios={withoutReport} />}
       {failures.length > 0 && <p id="where">{WHERE_TO_REPLAY}</p>}
       {failures.map((failure) => (
-        <FailureSection {...failure} />
+        <FailureSection {...failure} submission={id} />
       ))}
     </>,
-    REPLAY_SCRIPT,
+    REPLAY_SCRIPT + RETURN_SCRIPT,
   );
 }
 
@@ -119,7 +127,11 @@ function describeCause({ verdict, failure, failedBasis }: ScenarioGrade): string
   return `${capitalized(verdict)}${failure?.text ? `: ${failure.text}` : ''}`;
 }
 
-function FailureSection({ recording, ...failure }: ListedFailure) {
+function FailureSection({
+  recording,
+  submission,
+  ...failure
+}: ListedFailure & { readonly submission: string }) {
   const { id } = failure.scenario;
   return (
     <section id={id} tabindex={-1}>
@@ -134,7 +146,7 @@ function FailureSection({ recording, ...failure }: ListedFailure) {
       {recording === null ? (
         <p>This run was not recorded. The command above records it.</p>
       ) : (
-        <Recording {...recording} failed={id} />
+        <Recording {...recording} failed={id} submission={submission} />
       )}
     </section>
   );
@@ -158,12 +170,16 @@ function Recording({
   trace,
   picture,
   failed,
-}: RecordingLinks & { readonly failed: string }) {
+  submission,
+}: RecordingLinks & { readonly failed: string; readonly submission: string }) {
   const run =
     scenario === failed ? 'this run' : `a run of ${scenario} that probably has the same cause`;
   return (
     <p>
-      <a href={picture}>picture of {run}</a> <a href={trace}>trace</a>
+      <a href={`${picture}?${new URLSearchParams({ submission, scenario: failed })}`}>
+        picture of {run}
+      </a>{' '}
+      <a href={trace}>trace</a>
     </p>
   );
 }

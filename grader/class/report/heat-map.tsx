@@ -81,6 +81,9 @@ export function HeatMap({ all, page = 0 }: ClassProps & { readonly page?: number
         </Separated>
       </p>
       <PageLinks all={all} page={page} />
+      <p id="map-filter" hidden>
+        <b /> <button type="button">Show all</button>
+      </p>
       <div class="wide" tabindex={0}>
         <table class="map">
           <thead>

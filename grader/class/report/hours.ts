@@ -4,6 +4,7 @@
  * Students write their hours in a comment in `raft.ts`, `raft.go` or `kv.ts`, such as `Hours: 2A 6, 2B 9.5`. So the hours
  * arrive with the code, and a course needs no survey.
  */
+import { median } from './statistics.ts';
 
 /** The hours of a student by lab. */
 export type Hours = ReadonlyMap<string, number>;
@@ -44,6 +45,11 @@ export function hoursByLab(all: readonly Hours[]): readonly LabHours[] {
   return labs.map((lab) => {
     const answers = all.flatMap((hours) => hours.get(lab) ?? []).sort((one, other) => one - other);
     const at = (share: number): number => answers[Math.floor(share * answers.length)] ?? 0;
-    return { lab, answers: answers.length, median: at(0.5), middleHalf: [at(0.25), at(0.75)] };
+    return {
+      lab,
+      answers: answers.length,
+      median: median(answers),
+      middleHalf: [at(0.25), at(0.75)],
+    };
   });
 }

@@ -15,9 +15,16 @@ interface LessonProps extends ClassProps {
   readonly isWhole: boolean;
 }
 
+const HARDEST_SHOWN = 10;
+
 export function Hardest({ all, isWhole }: LessonProps) {
   const played = playedOf(all);
-  const rows = hardestScenarios(played).map(({ id, name, title, percent }) => (
+  const scenarios = hardestScenarios(played);
+  const shown = scenarios.slice(0, HARDEST_SHOWN);
+  const tied = scenarios
+    .slice(HARDEST_SHOWN)
+    .filter(({ passes }) => passes === shown.at(-1)?.passes);
+  const rows = shown.map(({ id, name, title, percent }) => (
     <tr>
       <th scope="row">
         <a href={`#${id}`}>
@@ -43,6 +50,17 @@ export function Hardest({ all, isWhole }: LessonProps) {
           </thead>
           <tbody>{rows}</tbody>
         </table>
+      )}
+      {tied.length > 0 && (
+        <p>
+          As hard as the last one:{' '}
+          <Separated by=", ">
+            {tied.map(({ id }) => (
+              <a href={`#${id}`}>{id}</a>
+            ))}
+          </Separated>
+          .
+        </p>
       )}
     </>
   );

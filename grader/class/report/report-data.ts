@@ -164,7 +164,8 @@ export function problemOf({ unreadable, results }: StoredSubmission): string | n
   if (isJudged || scenarios.length === 0) return null;
   // One stub can keep all scenarios from being judged, however much else is written.
   const stub = scenarios.find(({ failure }) => failure?.stub)?.failure?.stub;
-  if (stub !== undefined) return `${stub} is not written yet`;
+  if (stub !== undefined)
+    return `no scenario was judged, because the function ${stub} is not written yet`;
   if (scenarios.some(({ verdict }) => verdict === 'not written yet')) return 'nothing written yet';
   const basis = scenarios[0]?.failedBasis;
   return `no scenario was judged${basis === undefined ? '' : `, because ${basis} did not pass`}`;

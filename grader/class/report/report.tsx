@@ -7,10 +7,10 @@ import { HeatMap } from './heat-map.tsx';
 import type { Hours } from './hours.ts';
 import { Hardest, Mistakes } from './lessons.tsx';
 import { renderPage } from './page.tsx';
-import { type EarlierResults, percentOf, playedOf } from './report-data.ts';
+import { type EarlierResults, playedOf } from './report-data.ts';
 import { type SimilarCode, similarCode } from './similar-code.ts';
 import { SimilarSection } from './similar-section.tsx';
-import { median } from './statistics.ts';
+import { totalFigures } from './statistics.ts';
 import { Grades, HoursTable, Points } from './tables.tsx';
 
 /** The parts of a report that need other results or other pages. */
@@ -72,10 +72,11 @@ export function reportHtml(
 
 function Tiles({ all, concerns, ungraded }: ClassProps & Omit<AttentionProps, 'hasGaps'>) {
   const count = all.length === 1 ? 'submission' : 'submissions';
+  const { median, full } = totalFigures(all);
   const tiles = [
     [all.length, ungraded.length === 0 ? count : `of ${all.length + ungraded.length} graded`],
-    [all.length === 0 ? '–' : `${median(all.map(percentOf))} %`, 'median score'],
-    [all.filter((one) => percentOf(one) === 100).length, 'with all points'],
+    [all.length === 0 ? '–' : `${median} %`, 'median score'],
+    [full, 'with all points'],
     [concerns.size + ungraded.length, 'need attention'],
   ];
   return (

@@ -4,29 +4,46 @@ import { sum } from '../../base/sum.ts';
 import { keepsPoints, type ScenarioGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { labOf } from '../formats/results.ts';
-import { labsOf, percentOf, shareInPercent } from './report-data.ts';
+import { labsOf, shareInPercent } from './report-data.ts';
 
 /** Returns the points of each lab, and what the class earned. */
 export function pointsByLab(all: readonly StoredSubmission[]): readonly LabFigures[] {
   return labsOf(all).map(({ id, title, points }) => {
     const earned = all.map(({ results }) => labOf(results, id)?.earned ?? 0);
-    const full = earned.filter((one) => one > 0 && one === points).length;
-    return { name: `${id} ${title}`, points, mean: mean(earned), median: median(earned), full };
+    return { name: `${id} ${title}`, points, ...figuresOf(earned, points) };
   });
 }
 
-interface LabFigures {
+interface LabFigures extends ClassFigures {
   readonly name: string;
   readonly points: number;
+}
+
+interface ClassFigures {
   readonly mean: number;
   readonly median: number;
   /** The number of submissions with all points. */
   readonly full: number;
 }
 
+/** The share of all points that a submission has earned, in percent and not rounded. */
+function exactPercentOf({ results: { earned, points } }: StoredSubmission): number {
+  return points === 0 ? 0 : 100 * (earned / points);
+}
+
+/** Returns the figures of all labs together, as shares of all points. */
+export function totalFigures(all: readonly StoredSubmission[]): ClassFigures {
+  return figuresOf(all.map(exactPercentOf), 100);
+}
+
+function figuresOf(earned: readonly number[], points: number): ClassFigures {
+  const full = earned.filter((one) => one > 0 && one >= points).length;
+  return { mean: mean(earned), median: median(earned), full };
+}
+
 /** Returns the number of submissions in each range of grades. */
 export function histogram(all: readonly StoredSubmission[]): readonly GradeRange[] {
-  const percents = all.map(percentOf);
+  const percents = all.map(exactPercentOf);
   return RANGES.map(([from, to, name]) => {
     const count = percents.filter((percent) => percent >= from && percent < to).length;
     return { name, count, percent: Math.round((100 * count) / Math.max(1, all.length)) };
@@ -41,7 +58,7 @@ interface GradeRange {
 }
 
 const RANGES: readonly (readonly [from: number, to: number, name: string])[] = [
-  [100, 101, '100 %'],
+  [100, Infinity, '100 %'],
   [90, 100, '90 to 99 %'],
   [75, 90, '75 to 89 %'],
   [50, 75, '50 to 74 %'],
@@ -49,22 +66,20 @@ const RANGES: readonly (readonly [from: number, to: number, name: string])[] = [
   [0, 25, 'below 25 %'],
 ];
 
-const HARDEST = 10;
-
-/** Returns the scenarios that the fewest submissions passed, hardest first. */
+/** Returns the scenarios that some submission did not pass, hardest first. */
 export function hardestScenarios(all: readonly StoredSubmission[]): readonly PassRate[] {
   return labsOf(all)
     .flatMap((lab) => lab.scenarios)
     .map(({ id, name, title }) => {
-      const percent = shareInPercent(passesIn(id, all), all.length);
-      return { id, name, title, percent };
+      const passes = passesIn(id, all);
+      return { id, name, title, passes, percent: shareInPercent(passes, all.length) };
     })
     .filter(({ percent }) => percent < 100)
-    .sort((one, other) => one.percent - other.percent)
-    .slice(0, HARDEST);
+    .sort((one, other) => one.passes - other.passes);
 }
 
 interface PassRate extends Pick<ScenarioGrade, 'id' | 'name' | 'title'> {
+  readonly passes: number;
   readonly percent: number;
 }
 

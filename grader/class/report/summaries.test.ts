@@ -123,7 +123,9 @@ it('names the stub of a student whose other code has passed, but is not judged',
     return { ...lab, earned: 0, scenarios };
   });
   const text = reportOn([stored('ada', { ...results, labs, earned: 0 })]);
-  expect(text).toContain('1 × restart is not written yet: ada');
+  expect(text).toContain(
+    '1 × no scenario was judged, because the function restart is not written yet: ada',
+  );
 });
 
 it('does not say "nothing written yet" of code that no scenario has judged', () => {
@@ -136,7 +138,9 @@ it('does not say "nothing written yet" of code that no scenario has judged', () 
   expect(inGo).toContain('1 × no scenario was judged: ada');
   expect(withFailedBasis).toContain('1 × no scenario was judged, because 2A.1 did not pass: ada');
   expect(`${inGo}${withFailedBasis}`).not.toContain('nothing written yet');
-  expect(reportOn([stored('ada', withStubs(0))])).toContain('1 × restart is not written yet: ada');
+  expect(reportOn([stored('ada', withStubs(0))])).toContain(
+    '1 × no scenario was judged, because the function restart is not written yet: ada',
+  );
 });
 
 it('one failure in a large class, or one lost point, is not rounded away', () => {
@@ -144,6 +148,24 @@ it('one failure in a large class, or one lost point, is not rounded away', () =>
   const text = reportOn([...many, stored('ada', { ...sample(), points: 500, earned: 499 })]);
   expect(text).toContain('2A.1 initial-election99 %');
   expect(text).toContain('100 %25090 to 99 %1');
+});
+
+it('computes the median of the tile and the ranges from exact points', () => {
+  const all = [100, 89.6, 56.5, 0].map((earned, at) =>
+    stored(`s${at}`, { ...sample(), points: 100, earned }),
+  );
+  expect(reportOn(all)).toContain('73.1 %median score');
+  expect(reportOn(all)).toContain('90 to 99 %075 to 89 %1');
+});
+
+it('names each scenario that is as hard as the last one in the table', () => {
+  const { labs, ...results } = sample();
+  const [lab] = labs;
+  const failed = lab?.scenarios.find(({ verdict }) => verdict === 'wrong');
+  if (lab === undefined || failed === undefined) expect.fail('the sample has no failure');
+  const scenarios = Array.from({ length: 12 }, (_, at) => ({ ...failed, id: `2A.${at + 1}` }));
+  const text = reportOn([stored('ada', { ...results, labs: [{ ...lab, scenarios }] })]);
+  expect(text).toContain('As hard as the last one: 2A.11, 2A.12.');
 });
 
 describe('needs attention', () => {

@@ -2,6 +2,7 @@
  * The script of the class report. It sorts the grades by a column, filters the students by name, and keeps both in the
  * address, together with the link that the user has followed. The pages also work without it.
  */
+import { counted } from '../../base/text/words.ts';
 import {
   flushAddress,
   onAddressChange,
@@ -15,6 +16,7 @@ import { matchesName } from './name-search.ts';
 const grades = document.querySelector<HTMLTableElement>('#grades');
 const map = document.querySelector<HTMLTableElement>('table.map');
 const search = document.querySelector<HTMLInputElement>('#search input');
+const mapFilter = document.getElementById('map-filter');
 const heads = [...(grades?.tHead?.rows[0]?.cells ?? [])];
 const gradeRows = [...(grades?.tBodies[0]?.rows ?? [])];
 /** The rows that an address can name: a scenario by its id, or a submission as `submission/ada`. */
@@ -67,6 +69,10 @@ function filterBy(query: string): void {
     for (const [at, cell] of [...row.cells].entries())
       cell.hidden = at >= FIRST_STUDENT && hidden[at] === true;
   }
+  const hiddenCount = hidden.slice(FIRST_STUDENT).filter(Boolean).length;
+  mapFilter?.toggleAttribute('hidden', hiddenCount === 0);
+  const notice = `The search for “${query}” hides ${counted(hiddenCount, 'submission')} here.`;
+  mapFilter?.querySelector('b')?.replaceChildren(notice);
   const count = gradeRows.filter((row) => !row.hidden).length;
   const status = query.trim() === '' ? '' : `${count} of ${gradeRows.length}`;
   document.querySelector('#search output')?.replaceChildren(status);
@@ -136,6 +142,13 @@ search?.addEventListener('input', () => {
   writeTables();
 });
 
+mapFilter?.querySelector('button')?.addEventListener('click', () => {
+  if (search !== null) search.value = '';
+  filterBy('');
+  writeTables();
+  map?.parentElement?.focus();
+});
+
 /** Takes the row and the heading out of the address, because the user has moved on. */
 function forgetPlace(): void {
   showRow(undefined);
@@ -151,6 +164,9 @@ document.addEventListener('click', ({ target }) => {
   const column = row && `${(link.closest<HTMLTableCellElement>('td, th')?.cellIndex ?? 0) + 1}`;
   writeAddress({ name: '', fields: { row, column, link: number } });
   flushAddress();
+  // The page with a submission's failures puts this into its link to the report.
+  if (link.pathname.endsWith('/failures.html'))
+    link.search = `${new URLSearchParams({ report: location.hash })}`;
 });
 onAddressChange(restore);
 restore(false);

@@ -73,7 +73,7 @@ function withZip(
   const inZip = WORK_PARTS.filter((part) => pathsOf(part).length > 0);
   const whole: SourceFiles = Object.assign(
     {},
-    ...inZip.map((part) => missingFiles(zip.files, part, skeleton)),
+    ...inZip.map((part) => (zip.isWhole ? {} : missingFiles(zip.files, part, skeleton))),
     zip.files,
   );
   const different = changedParts(work, whole, skeleton);

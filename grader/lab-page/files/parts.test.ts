@@ -31,7 +31,26 @@ function workWith(edits: SourceFiles = EDITS): Work {
   return work;
 }
 
+it('refuses a new file that the open lab would hide', () => {
+  const work = new FakeBrowser().open();
+  for (const path of ['kv.ts', 'KV.ts', 'service/mine.ts'])
+    expect(() => work.add(path, IN_2A.lab)).toThrow('belongs to the service of lab 3');
+  work.remove('term.ts');
+  expect(() => work.add('term.ts', IN_3A.lab)).toThrow('belongs to the Raft of lab 2');
+  work.add('term.ts', IN_2A.lab);
+  work.add('service/mine.ts', IN_3A.lab);
+  expect(work.files.value).toMatchObject({ 'term.ts': '', 'service/mine.ts': '' });
+});
+
 describe('loading a zip', () => {
+  it("of one's own brings back no removed file", async () => {
+    const work = new FakeBrowser().open();
+    work.remove('term.ts');
+    const before = work.files.value;
+    await work.load([work.download()], IN_2A);
+    expect(work.files.value).toEqual(before);
+  });
+
   const solution3A = { ...STUBS, 'kv.ts': 'solved', 'Specify.tla': 'stubs\n' };
 
   it("changes only the open lab's part, and says so", async () => {

@@ -30,6 +30,8 @@ export interface PickedCode {
   readonly files: SourceFiles;
   /** The files beside the Raft that the page has no use for, such as tests. */
   readonly leftOut: readonly string[];
+  /** True for the page's own zip. It has every file of the work, so a file that it lacks was removed. */
+  readonly isWhole?: true;
 }
 
 /** A file in a zip. Its path has `/` between folders, even if Windows wrote `\`. */
@@ -58,7 +60,7 @@ export async function codeInZip(
   }
   const bytes = await bytesOf(zip);
   const archive = new ZipArchive(zip.name, bytes);
-  if (isOwnZip(bytes)) return { files: readOwnZip(archive), leftOut: [] };
+  if (isOwnZip(bytes)) return { files: readOwnZip(archive), leftOut: [], isWhole: true };
   // Finds the main file of each Raft, or else of each service. `contract/raft.ts` belongs to the kit.
   const entriesNamed = (name: string): readonly ZipEntry[] =>
     archive.entries.filter(({ path }) => {

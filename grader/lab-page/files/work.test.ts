@@ -12,7 +12,7 @@ describe('the storage', () => {
     const browser = new FakeBrowser();
     const work = browser.open();
     work.write('log.ts', 'mine');
-    work.add('votes.ts');
+    work.add('votes.ts', IN_2A.lab);
     work.remove('term.ts');
     expect(browser.open().files.value).toEqual({
       'raft.ts': 'raft\n',

@@ -7,7 +7,7 @@
 
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { counted } from '../../base/text/words.ts';
-import { type Feature, type Lab, SERVICE_FILE } from '../../run/lab.ts';
+import { type Feature, isServiceLab, type Lab, SERVICE_FILE } from '../../run/lab.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
 import {
   type ChangeAuthor,
@@ -16,7 +16,7 @@ import {
   type FileEdit,
   withChanges,
 } from './changes.ts';
-import { featureOfLayer, filesWhere, isTla, nameProblem } from './file-names.ts';
+import { featureOfLayer, filesWhere, isOfService, isTla, nameProblem } from './file-names.ts';
 import { AUTOMATIC, isLargeDeletion } from './history.ts';
 import { ownZip } from './own-zip.ts';
 import { changedParts, partsOfLab, WORK_PARTS, type WorkPart } from './parts.ts';
@@ -185,13 +185,20 @@ export class Work {
     this.#shared.sync();
   }
 
-  /** @throws WorkError if the name is taken, or cannot be that of a file. */
-  add(path: string): void {
+  /** @throws WorkError if the name is taken, or cannot be that of a file in this lab. */
+  add(path: string, lab: OpenLab['lab']): void {
     const taken = Object.keys(this.files.peek()).find(
       (one) => one.toLowerCase() === path.toLowerCase(),
     );
     const problem = taken === undefined ? nameProblem(path) : `There is already a file ${taken}.`;
     if (problem !== null) throw new WorkError(problem);
+    // The lab would not show such a file.
+    const name = path.toLowerCase();
+    const isOfRaft = path in this.#site.skeleton;
+    if (isServiceLab(lab) ? isOfRaft : isOfService(name)) {
+      const owner = isOfRaft ? 'Raft of lab 2' : 'service of lab 3';
+      throw new WorkError(`The name ${path} belongs to the ${owner}. Choose another one.`);
+    }
     this.write(path, '');
   }
 

@@ -15,8 +15,12 @@ export function keepOffline(): OfflineState {
   const [isReady, hasNewer] = [signal(false), signal(false)];
   async function install(): Promise<void> {
     const { serviceWorker } = navigator;
-    isReady.value = serviceWorker.controller !== null;
+    // The worker of the other pages has control until the lab's own is installed.
+    const hasControl = (): boolean =>
+      serviceWorker.controller?.scriptURL.endsWith(LAB_FILES.serviceWorker) === true;
+    isReady.value = hasControl();
     serviceWorker.addEventListener('controllerchange', () => {
+      if (!hasControl()) return;
       // If a worker had control before, the new one belongs to a newer build.
       hasNewer.value = isReady.value;
       isReady.value = true;
@@ -29,7 +33,7 @@ export function keepOffline(): OfflineState {
       updateViaCache: 'none',
     });
     // A reload with Shift bypasses the worker, so the page asks it to take control.
-    if (serviceWorker.controller === null) registration.active?.postMessage('claim');
+    if (!hasControl()) registration.active?.postMessage('claim');
     await registration.update();
   }
   // The page works without the worker, and an update fails whenever there is no network.

@@ -4,6 +4,7 @@
  * Each build of the site has its own worker and its own cache. The worker takes over only when it has all files, so a
  * reload never gets a mix of two builds.
  */
+import { fetchOrVisited } from '../../viewer/offline/visited-cache.ts';
 
 /** The site's build defines this constant: `version` is a hash of all files, and `files` has each file's hash. */
 declare const LAB_BUILD: {
@@ -44,6 +45,8 @@ self.addEventListener('fetch', (event) => {
   // A file in `lab/` that this build lacks may be in the cache of the previous one.
   if (name !== undefined || path.startsWith('lab/'))
     event.respondWith(answer(name ?? path, event.request));
+  // The scope also has the handouts in `labs/`, which the site's own worker then cannot serve.
+  else event.respondWith(fetchOrVisited(event.request));
 });
 
 /** Downloads all files of this build into its cache. If one fails, the previous worker stays in charge. */

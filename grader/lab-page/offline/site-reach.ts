@@ -1,6 +1,6 @@
 /**
- * Knows whether the site can be reached. The browser keeps only the lab page for use offline, and not the site's other
- * pages. `navigator.onLine` cannot tell: it is true on any network, and false although `localhost` works.
+ * Knows whether the site can be reached. The browser keeps the whole lab page for use offline, but of the other pages
+ * only the visited ones. `navigator.onLine` cannot tell: it is true on any network, and false although `localhost` works.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { LAB_FILES } from '../lab-site.ts';

@@ -154,7 +154,7 @@ function FileMenu({ bench }: BenchProps) {
   const path = bench.path.value;
   const add = (fields: FormData): void => {
     const before = bench.files.value;
-    bench.work.add(String(fields.get('path')).trim());
+    bench.work.add(String(fields.get('path')).trim(), bench.lab.value);
     const added = Object.keys(bench.files.value).find((name) => !Object.hasOwn(before, name));
     if (added !== undefined) bench.open({ path: added, line: null });
   };

@@ -20,6 +20,8 @@ export function ExampleResult({ bench }: BenchProps) {
   const check = bench.checked.value;
   if (check?.name !== bench.example.value || check.report === null) return null;
   const { holds, headline, lines } = check.report;
+  // A counterexample stays while the student fixes its cause. A pass says nothing about another text.
+  if (holds && check.files !== bench.work.files.value) return null;
   return (
     <>
       <h2 class={holds ? 'passed' : 'failed'}>

@@ -15,6 +15,7 @@ import { keepOffline } from '../offline/keep-offline.ts';
 import { TypesClient } from '../types/types-client.ts';
 import { CodePane } from './code-pane.tsx';
 import { Guide } from './guide.tsx';
+import { keepFocusIn } from './keep-focus.ts';
 import { ResultPane } from './result-pane.tsx';
 import { TopBar } from './top-bar.tsx';
 import { keepDialogsInAddress, PlaygroundDialog, StoryDialog } from './viewer-dialog.tsx';
@@ -33,6 +34,7 @@ const bench = new Workbench(site);
 await bench.begin(bench.labWith(labInAddress()));
 const types = new TypesClient();
 const offline = keepOffline();
+keepFocusIn(app);
 
 function labInAddress(): string {
   return readAddress().name.toUpperCase();

@@ -55,13 +55,16 @@ export function useKeys(act: (event: KeyboardEvent) => boolean): void {
 /** The keys that move a slider, such as `ArrowLeft` and `PageUp`. */
 const SLIDER_KEY = /^(Arrow|Page|Home|End)/;
 
+/** The keys that go to the next or the previous scene. A presenter's remote control sends them too. */
+const PAGING_KEY = /^(Page|Arrow(Left|Right))/;
+
 /** False if the key is meant for a text field, a slider or the browser. */
 function isForPage({ target, ctrlKey, metaKey, altKey, key }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || altKey) return false;
   const isSlider = target instanceof HTMLInputElement && target.type === 'range';
   if (isSlider) return !SLIDER_KEY.test(key);
-  // A presenter's remote control sends PageUp and PageDown. They must work even while a drop-down has the focus.
-  const fields = key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
+  // These keys must also work while a drop-down has the focus. ArrowUp and ArrowDown still choose in it.
+  const fields = PAGING_KEY.test(key) ? 'input, textarea' : 'input, textarea, select';
   const isInField =
     target instanceof HTMLElement && (target.isContentEditable || target.matches(fields));
   return !isInField;

@@ -50,6 +50,7 @@ it.each([
   ['', 'In the row of s1, click “Time out”'],
   ['t2', 'In the row of s2, click “Ask s'],
   ['t1.v12', 's1 has won term 1. s3 has not heard of that'],
+  ['t1.v13.s12', 'You need two candidates of the same term.'],
   ['t1.v12.t3', 'so in Raft it would deny its vote'],
 ])('the tutorial follows the reader after "%s"', (moves, text) => {
   const hint = hintAfter(FIRST_PUZZLE.id, moves);

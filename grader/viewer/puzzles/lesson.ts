@@ -1,7 +1,13 @@
 /** Explains why the rule of the paper stops the very run with which the reader has solved a puzzle. */
 import { describeEffects, listEffects, nameChoice } from './effects.ts';
-import { type PuzzleSetup, serverIn } from './model/position.ts';
-import { PAPER_RULES, startsWith } from './model/rules.ts';
+import {
+  findViolation,
+  type PuzzlePosition,
+  type PuzzleSetup,
+  type PuzzleViolation,
+  serverIn,
+} from './model/position.ts';
+import { countCommonEntries, PAPER_RULES, startsWith, termAt } from './model/rules.ts';
 import { differsFromPaper, isViolating, type PuzzleTurn, playMoves } from './model/turns.ts';
 import { describeMove, serverName } from './words.ts';
 
@@ -69,8 +75,32 @@ function describeEnding(
   }
   const last = inRaft.at(-1);
   if (last === undefined || inRaft.length === 1) return '';
-  const winner = last.after.elections[last.before.elections.length];
-  const entries = last.after.commits.length > 0 ? ', and has every committed entry' : '';
-  const verdict = winner ? ` It is the only leader of term ${winner.term}${entries}.` : '';
-  return `In Raft, move ${playedCount} then does no harm: ${describeEffects(last, PAPER_RULES)}${verdict}`;
+  const violation = findViolation(turns.at(-1)?.after ?? last.after);
+  const reason = violation === null ? '' : ` ${explainAbsence(violation, last.after)}`;
+  return `In Raft, move ${playedCount} then does no harm: ${describeEffects(last, PAPER_RULES)}${reason}`;
+}
+
+/** Names the part of a violation that has not happened with the paper's rule. */
+function explainAbsence(violation: PuzzleViolation, inRaft: PuzzlePosition): string {
+  if (violation.property === 'election-safety') {
+    const { term } = violation.first;
+    const winner = inRaft.elections.find((one) => one.term === term);
+    return winner === undefined
+      ? `Nobody wins term ${term}.`
+      : `Only ${serverName(winner.leader)} wins term ${term}.`;
+  }
+  const { commit, election } = violation;
+  const index = countCommonEntries(commit.log, election.log) + 1;
+  const entry = `entry ${index} (term ${termAt(commit.log, index)})`;
+  const upToEntry = commit.log.slice(0, index);
+  const isCommitted = inRaft.commits.some(({ log }) => startsWith(log, upToEntry));
+  if (!isCommitted) return `No leader has committed ${entry}, so no client relies on it.`;
+  const name = serverName(election.leader);
+  const won = inRaft.elections.find(
+    (one) => one.term === election.term && one.leader === election.leader,
+  );
+  if (won === undefined) return `${name} does not win term ${election.term}.`;
+  return startsWith(won.log, upToEntry)
+    ? `${name} has the committed ${entry}.`
+    : `No leader has committed ${entry} before term ${election.term}.`;
 }

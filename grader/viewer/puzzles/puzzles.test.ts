@@ -8,6 +8,7 @@ import { findViolation, serverIn } from './model/position.ts';
 import { PAPER_RULES } from './model/rules.ts';
 import { replayMoves } from './model/turns.ts';
 import { QUESTION_KINDS } from './questions/questions.ts';
+import { explainSecondLeader } from './tutorial.ts';
 import { describeViolation } from './words.ts';
 
 describe('the puzzles', () => {
@@ -96,7 +97,26 @@ describe('the text of a move', () => {
   });
 });
 
+it('says why leaders of two terms are no violation', () => {
+  const texts = replayMoves('t1.v12.t2.v23', puzzleWith('two-votes')).map(explainSecondLeader);
+  expect(texts).toEqual([
+    null,
+    null,
+    null,
+    expect.stringContaining('s1 and s2 have won different'),
+  ]);
+});
+
 describe('the lesson', () => {
+  it.each([
+    ['figure-8', 'No leader has committed entry 1 (term 1), so no client relies on it.'],
+    ['forgotten-vote', 'Only s1 wins term 1.'],
+    ['forgotten-log', 's2 has the committed entry 1 (term 1).'],
+  ])('of %s ends with the fact that differs from the broken run', (id, text) => {
+    const puzzle = puzzleWith(id);
+    expect(explainRun(replayMoves(puzzle.solution ?? '', puzzle), puzzle).ending).toContain(text);
+  });
+
   it.each([
     // The first and the last restart also lose a vote, but do no harm.
     ['forgotten-vote', 't1.v12.r2.r1.t3.v32', 3, 's2 keeps its vote for s1.'],

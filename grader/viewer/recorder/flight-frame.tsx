@@ -8,8 +8,9 @@ import { useLayoutEffect } from 'preact/hooks';
 import { capitalized } from '../../base/text/words.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { Cited } from '../paper.tsx';
-import { EventCode, type EventCodeProps } from './event-code.tsx';
+import { EventCode, type EventCodeProps, FaultyLine } from './event-code.tsx';
 import { StalledCluster } from './stalled-cluster.tsx';
+import { WayBack } from './way-back.tsx';
 
 interface FlightFrameProps extends EventCodeProps {
   readonly ended?: RunEnding | null;
@@ -31,12 +32,16 @@ export function FlightFrame({ ended, controls, children, ...shown }: FlightFrame
   return (
     <div class={about.listing ? 'flight with-code' : 'flight'}>
       <header class={isPassed ? 'fine' : ''}>
-        <p class="title">{about.title}</p>
+        <p class="title">
+          <WayBack />
+          {about.title}
+        </p>
         <h1>
           <span aria-hidden="true">{isPassed ? '✓ ' : '✗ '}</span>
           {heading || headingOf(ended?.verdict)}
         </h1>
         {facts.length > 0 && <p>{facts.join(' ')}</p>}
+        {!isOfShortest && <FaultyLine about={about} />}
         {ended?.rule && (
           <p class="seen">
             Rule: {ended.rule.sentence}{' '}

@@ -70,7 +70,7 @@ function isUse(name: string, within: ShownFunction, lineIndex: number): boolean 
 }
 
 /** The id of a line, such as `commit.ts:16`. It is the function's `place` with another line number. */
-function idOf({ place, lines }: ShownFunction, line = lines[0]?.line): string {
+export function idOf({ place, lines }: ShownFunction, line = lines[0]?.line): string {
   return place.replace(/\d+$/, `${line}`);
 }
 

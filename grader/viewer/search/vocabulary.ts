@@ -33,6 +33,8 @@ const RELATED: readonly (readonly [RegExp, string])[] = [
   [/\b(truncat\w+|overwrit\w+|mismatch\w*|diverg\w+)\b/, 'conflict'],
   [/\b(backtrack\w*|roll ?back|decrement\w*)\b/, 'nextIndex'],
   [/\b(compact\w*|trim\w*)\b/, 'snapshot'],
+  [/\b(delet|discard|remov|drop)\w* (\w+ )?(old|applied)\b/, 'snapshot compaction grows'],
+  [/\bmany (\w+ )?(can|may) (fail|crash|die|be down|go down)\b/, 'tolerate number failures'],
   [/\b(old|earlier|prior) (entries|entry|terms?)\b/, 'older'],
   [/\b(outdated|out-of-date)\b/, 'stale'],
   [/\b(breakpoints?|step through)\b/, 'debugger'],

@@ -12,7 +12,7 @@ export const FIRST_PUZZLE: Puzzle = {
   solution: 't1.v13.t2.v23',
   idea: 'Two candidates of the same term can ask the same voter.',
   lesson:
-    'Any two majorities have a server in common. If that server votes only once in a term, only one candidate can win the term.',
+    'Two leaders of one term can put different commands at the same place in the log, and no follower could tell the two entries apart. Any two majorities have a server in common. If that server votes only once in a term, only one candidate can win the term.',
   chapter: 'election.html#handleRequestVoteRequest',
   step: ['2A', 'Step 3: Vote'],
 };

@@ -103,7 +103,7 @@ export const LOG_PUZZLES: readonly Puzzle[] = [
     serverCount: 3,
     rules: withRule('mayCommit', () => true),
     solution: 't1.v12.c1.t2.v23.c2.s13.t1.v13.s13.s21.t2.v23',
-    idea: 'Let the leaders of two terms each append an entry, and send it to nobody. Elect the first one again, and commit its old entry. Whose log is now the most up-to-date?',
+    idea: 'Let the leaders of two terms each append an entry, and send it to nobody. The first one steps down when it hears of the second term. Then elect it again, and commit its old entry. Whose log is now the most up-to-date?',
     lesson:
       'An old entry keeps its old term when it is copied, so a server with a later last term can still win, and replace it. Raft’s leader therefore waits until a majority also has an entry of its own term. That majority then denies its votes to every older log.',
     chapter: 'commit.html#commitIndexOfLeader',

@@ -110,7 +110,7 @@ export const SAFE_OR_NOT: readonly Puzzle[] = [
     title: 'Later and longer',
     paperRule: VOTE_RULE,
     changedRule:
-      'A voter grants its vote only if the candidate’s last term and its log’s length are both at least the voter’s own.',
+      'A voter grants its vote only if the candidate’s log is at least as long as its own, and ends with an entry of at least the same term.',
     serverCount: 3,
     rules: withRule(
       'isUpToDate',
@@ -119,7 +119,7 @@ export const SAFE_OR_NOT: readonly Puzzle[] = [
     solution: null,
     idea: VOTE_IDEA,
     lesson:
-      'The paper’s rule helps progress. With the changed rule, the cluster can get stuck: if one server has the later term and another the longer log, neither votes for the other.',
+      'The paper’s rule helps progress. With the changed rule, the cluster can get stuck: if one log ends with an entry of a later term and another log is longer, neither server votes for the other.',
     chapter: 'log.html#isUpToDate',
     step: ['2B', 'Step 4: The election restriction'],
     decision: {

@@ -29,7 +29,7 @@ export function PuzzleBoard({ game }: PuzzleGameProps) {
         }
       />
       <p class="puzzle-facts">
-        Elected so far: <b>{leaders.join(', ') || 'nobody'}</b>. Committed:{' '}
+        Elected so far: <b>{leaders.join(', ') || 'nobody'}</b>. Committed (✓):{' '}
         <b>{committed.length === 0 ? 'nothing' : `up to index ${committed.length}`}</b>.
       </p>
     </>

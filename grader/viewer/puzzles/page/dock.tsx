@@ -1,8 +1,9 @@
 /** The bar that stays in view below the board: the held message, the last effect or a hint, and the tools. */
 import { counted } from '../../../base/text/words.ts';
+import { ELECTION_PUZZLES } from '../catalogue/elections.ts';
 import { describeEffects } from '../effects.ts';
 import type { PuzzleHint } from '../hints.ts';
-import { explainNextMove } from '../tutorial.ts';
+import { explainNextMove, explainSecondLeader } from '../tutorial.ts';
 import { describeHeld, describeMove } from '../words.ts';
 import { MoveButton, type PuzzleGameProps } from './board.tsx';
 import type { PuzzleGame } from './game.ts';
@@ -11,6 +12,8 @@ export function PuzzleDock({ game }: PuzzleGameProps) {
   const [position, hint] = [game.position.value, game.hint.value];
   const lastTurn = game.turns.value.at(-1);
   const showsEffects = hint === null || game.hasTutorial;
+  const isOnElections = ELECTION_PUZZLES.includes(game.puzzle);
+  const secondLeader = isOnElections && lastTurn && explainSecondLeader(lastTurn);
   return (
     <div class={game.isSolved.value ? 'puzzle-dock is-over' : 'puzzle-dock'}>
       <PuzzleTools game={game} />
@@ -21,7 +24,11 @@ export function PuzzleDock({ game }: PuzzleGameProps) {
           </p>
         )}
         <div role="status">
-          {showsEffects && lastTurn && <p>{describeEffects(lastTurn, game.puzzle.rules)}</p>}
+          {showsEffects && lastTurn && (
+            <p>
+              {describeEffects(lastTurn, game.puzzle.rules)} {secondLeader}
+            </p>
+          )}
           {hint !== null && <p class="puzzle-note">{describeHint(hint, game)}</p>}
         </div>
       </div>
@@ -41,8 +48,8 @@ function PuzzleTools({ game }: PuzzleGameProps) {
       </button>
       <button
         type="button"
-        disabled={game.moves.value.length === 0}
-        onClick={() => game.goBackTo(0)}
+        disabled={game.moves.value.length === 0 && isOpen}
+        onClick={() => game.startAgain()}
       >
         Start again
       </button>

@@ -7,14 +7,18 @@
 
 /** Listens to the clicks and the focus within an element. */
 export function steerFocus(area: HTMLElement): void {
+  let lastMove: string | undefined;
   const onClick = (event: MouseEvent): void => {
     const control = event.target instanceof Element ? event.target.closest('button, a') : null;
     if (!(control instanceof HTMLElement)) return;
+    const { move, repeats } = control.dataset;
+    const isRepetition = repeats !== undefined || (move !== undefined && move === lastMove);
     // `detail` counts the clicks in quick succession.
-    if (event.detail > 1 && !control.hasAttribute('data-repeats')) {
+    if (event.detail > 1 && !isRepetition) {
       event.preventDefault();
       event.stopPropagation();
     } else if (control instanceof HTMLButtonElement) {
+      lastMove = move;
       const [group, section] = [control.parentElement, area.querySelector('[data-takes-focus]')];
       // The page has drawn the result of the click by the next frame.
       requestAnimationFrame(() => followClick(area, { button: control, group, section }));

@@ -17,6 +17,8 @@ export class PuzzleGame {
   readonly #movesText = signal('');
   /** The reader's own game, which stays while the page shows the position of a link. */
   #ownMoves: string;
+  /** True while the page shows the position of a link in place of the reader's own game. */
+  readonly isVisiting = signal(false);
   /** The moves that a jump back has removed. "Undo" restores them. */
   readonly #beforeJump = signal<string | null>(null);
   /** The help that the reader has requested since the last move. */
@@ -33,6 +35,13 @@ export class PuzzleGame {
 
   readonly turns = computed(() => replayMoves(this.#movesText.value, this.puzzle));
   readonly moves = computed(() => this.turns.value.map(({ move }) => move));
+  /** Says why the board stops before the end of a link's moves; `null` if it does not. */
+  readonly linkProblem = computed((): string | null => {
+    const count = this.turns.value.length;
+    const word = this.#movesText.value.split('.')[count];
+    if (!word || this.violation.value !== null) return null;
+    return `Move ${count + 1} of this link, “${word}”, is not possible. The board shows the position before it.`;
+  });
   readonly position = computed(() => positionAfter(this.turns.value, this.puzzle));
   readonly violation = computed(() => findViolation(this.position.value));
   readonly isShownSafe = computed(() => this.chosenReasons.value.some(({ flaw }) => flaw === null));
@@ -73,10 +82,11 @@ export class PuzzleGame {
   }
 
   /**
-   * Shows the position of a link, or the reader's own game if the link has no moves. A position earns no tick, and
-   * replaces the stored game only with the reader's next move.
+   * Shows the position of a link, or the reader's own game if the link has no moves. A position earns no tick. The
+   * reader can play on from it, but those moves are stored only if there is no game of their own to lose.
    */
   restore({ moves = this.#ownMoves }: ViewFields): void {
+    this.isVisiting.value = this.#ownMoves !== '' && moves !== this.#ownMoves;
     if (moves !== this.#movesText.peek()) this.#show(moves);
   }
 
@@ -96,6 +106,18 @@ export class PuzzleGame {
     const beforeJump = this.#movesText.value;
     this.#change(this.moves.value.slice(0, moveCount));
     this.#beforeJump.value = beforeJump;
+  }
+
+  /** Takes back all moves and, if they have solved the puzzle, the chosen reasons. The tick stays. */
+  startAgain(): void {
+    if (this.moves.value.length > 0) this.goBackTo(0);
+    if (!this.isShownSafe.value) return;
+    batch(() => {
+      this.chosenReasons.value = [];
+      this.isChoosing.value = false;
+      this.isRevealed.value = false;
+    });
+    storeProgress(this.puzzle.id, { reasons: undefined, revealed: undefined });
   }
 
   /** The first hint is the puzzle's idea, and all later ones depend on the position. */
@@ -129,8 +151,9 @@ export class PuzzleGame {
   }
 
   #store(movesText: string): void {
-    this.#ownMoves = movesText;
     this.#show(movesText);
+    if (this.isVisiting.value) return;
+    this.#ownMoves = movesText;
     storeProgress(this.puzzle.id, { moves: movesText });
   }
 

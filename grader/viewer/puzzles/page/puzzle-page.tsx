@@ -22,6 +22,8 @@ const app = document.getElementById('puzzles') as HTMLElement;
 const games = new Map(PUZZLES.map((puzzle) => [puzzle.id, new PuzzleGame(puzzle)]));
 const quizzes = new Map(QUESTION_KINDS.map((kind) => [kind.id, new LogQuiz(kind)]));
 const openId = signal(FIRST_PUZZLE.id);
+/** The id in the address, if no puzzle has it. */
+const unknownId = signal<string | null>(null);
 
 function findView(id: string): PuzzleGame | LogQuiz | undefined {
   return games.get(id) ?? quizzes.get(id);
@@ -31,12 +33,18 @@ function PuzzlePage() {
   const [game, quiz] = [games.get(openId.value), quizzes.get(openId.value)];
   return (
     <>
-      <PuzzleContents />
       <div class="puzzle-main" key={openId.value}>
+        {unknownId.value !== null && (
+          <p class="puzzle-note is-wrong" role="alert">
+            The link names the puzzle “{unknownId.value}”, which does not exist. Choose one from the
+            list.
+          </p>
+        )}
         <h2 tabIndex={-1}>{game?.puzzle.title ?? quiz?.kind.title}</h2>
         {game && <PuzzleView game={game} hasChapters={app.hasAttribute('data-has-chapters')} />}
         {quiz && <QuestionView quiz={quiz} />}
       </div>
+      <PuzzleContents />
     </>
   );
 }
@@ -87,6 +95,7 @@ function followAddress(): void {
   const view = findView(id);
   batch(() => {
     view?.restore(fields);
+    unknownId.value = view === undefined ? id : null;
     openId.value = view === undefined ? FIRST_PUZZLE.id : id;
   });
 }

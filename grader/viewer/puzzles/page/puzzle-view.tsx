@@ -5,6 +5,7 @@ import { LOG_PUZZLES } from '../catalogue/logs.ts';
 import type { Puzzle } from '../catalogue/puzzle.ts';
 import { describeEffects } from '../effects.ts';
 import { parseMoves } from '../model/notation.ts';
+import { fragmentOf } from '../places.ts';
 import { describeMove } from '../words.ts';
 import { PuzzleBoard, type PuzzleGameProps } from './board.tsx';
 import { PuzzleDock } from './dock.tsx';
@@ -17,6 +18,7 @@ export function PuzzleView({
   const isSolved = game.isSolved.value;
   return (
     <>
+      <LinkNotices game={game} />
       <PuzzleBrief puzzle={game.puzzle} />
       <PuzzleBoard game={game} />
       <PuzzleDock game={game} />
@@ -27,6 +29,25 @@ export function PuzzleView({
       )}
       <PuzzleHistory game={game} />
       <HowToPlay />
+    </>
+  );
+}
+
+function LinkNotices({ game }: PuzzleGameProps) {
+  const problem = game.linkProblem.value;
+  return (
+    <>
+      {problem !== null && (
+        <p class="puzzle-note is-wrong" role="alert">
+          {problem}
+        </p>
+      )}
+      {game.isVisiting.value && (
+        <p class="puzzle-facts">
+          This game comes from a link.{' '}
+          <a href={fragmentOf(game.puzzle.id)}>Return to your own game</a>.
+        </p>
+      )}
     </>
   );
 }
@@ -98,9 +119,9 @@ function HowToPlay() {
         <li>“Restart” crashes a server, and starts it again as a follower.</li>
         <li>A server that sees a higher term moves to that term, and becomes a follower.</li>
         <li>
-          A box is an entry, and shows its term. Its border is solid if it is committed, and dashed
-          if not. Its index is its place in the log. In the last puzzles, a round entry adds
-          servers.
+          A box is an entry, and shows its term. Its index is its place in the log. A committed
+          entry has a ✓, even if its server does not know that yet. In the last puzzles, a round
+          entry adds servers.
         </li>
       </ul>
     </details>

@@ -92,7 +92,7 @@ function LogBox({ position, log, index, committed }: LogBoxProps) {
   return (
     <span
       class={isChange ? 'puzzle-entry is-change' : 'puzzle-entry'}
-      data-status={committed ? (isCommitted ? 'committed' : 'uncommitted') : undefined}
+      data-status={isCommitted ? 'committed' : undefined}
       style={{ '--term': termColour(term) }}
     >
       {term}

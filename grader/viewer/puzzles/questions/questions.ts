@@ -2,7 +2,13 @@
 import { Stream } from '../../../sim/random.ts';
 import { legalMoves, makeMove, type PuzzleMove } from '../model/moves.ts';
 import { startPosition } from '../model/position.ts';
-import { PAPER_RULES, type PuzzleServer, startsWith, type TermLog } from '../model/rules.ts';
+import {
+  lastTerm,
+  PAPER_RULES,
+  type PuzzleServer,
+  startsWith,
+  type TermLog,
+} from '../model/rules.ts';
 import { serverName, serverNames } from '../words.ts';
 import { findRun, type LogRunStep } from './find-run.ts';
 import {
@@ -58,14 +64,34 @@ export function generateQuestion(kind: QuestionKind, seed: number): LogQuestion 
 
 function askCanWin(logs: readonly TermLog[], random: Stream): LogQuestion {
   const server = random.int(0, logs.length - 1);
-  const voters = findVoters(logs, server);
-  const name = serverName(server);
   return {
     logs,
-    text: `${RESTARTED} Can ${name} win the next election?`,
+    text: `${RESTARTED} Can ${serverName(server)} win the next election?`,
     isYes: canWin(logs, server),
-    reason: `${name} can get ${voters.length} of ${logs.length} votes: from ${serverNames(voters)}. A server votes for it only if the log of ${name} is at least as up-to-date as its own (§5.4.1).`,
+    reason: `${describeVotes(logs, server)} ${explainDenials(logs, server)} (§5.4.1).`,
   };
+}
+
+function describeVotes(logs: readonly TermLog[], server: number): string {
+  const voters = findVoters(logs, server);
+  return `${serverName(server)} can get ${voters.length} of ${logs.length} votes: from ${serverNames(voters)}.`;
+}
+
+/** Says which logs are more up-to-date than that of a candidate, and why. The sentence has no full stop. */
+function explainDenials(logs: readonly TermLog[], server: number): string {
+  const voters = findVoters(logs, server);
+  const deniers = [...logs.keys()].filter((id) => !voters.includes(id));
+  if (deniers.length === 0) return 'No other log is more up-to-date';
+  const term = lastTerm(logs[server] ?? []);
+  const byReason = Map.groupBy(deniers, (id) =>
+    lastTerm(logs[id] ?? []) > term
+      ? 'a last entry of a later term'
+      : 'a longer log with the same last term',
+  );
+  const clauses = [...byReason].map(
+    ([reason, ids]) => `${serverNames(ids)} ${ids.length === 1 ? 'has' : 'have'} ${reason}`,
+  );
+  return `Its last entry is of term ${term}. It gets no other vote, because ${clauses.join(', and ')}`;
 }
 
 function askCanBeLost(logs: readonly TermLog[], random: Stream): LogQuestion | null {
@@ -79,8 +105,8 @@ function askCanBeLost(logs: readonly TermLog[], random: Stream): LogQuestion | n
     text: `${RESTARTED} Can the entry of term ${term} at index ${index} still be lost?`,
     isYes,
     reason: isYes
-      ? `${serverNames(winners)} can win the next election without the entry, and then replace it in all logs (§5.4.2).`
-      : 'Every server that can win an election has the entry, and a leader never deletes its own entries (§5.4).',
+      ? `${serverNames(winners)} can win the next election without the entry, and then replace it in all logs (§5.4.2). ${winners.map((id) => describeVotes(logs, id)).join(' ')}`
+      : `${serverNames([...logs.keys()].filter((id) => canWin(logs, id)))} can win the next election, and no other server. Every such winner has the entry, and a leader never deletes its own entries (§5.4).`,
   };
 }
 
