@@ -20,6 +20,7 @@ export function PuzzleView({
     <>
       <LinkNotices game={game} />
       <PuzzleBrief puzzle={game.puzzle} />
+      {game.puzzle.newMove !== undefined && <PuzzleNote text={game.puzzle.newMove} />}
       <PuzzleBoard game={game} />
       <PuzzleDock game={game} />
       {isSolved && <PuzzleLesson game={game} hasChapters={hasChapters} />}
@@ -65,13 +66,17 @@ function PuzzleBrief({ puzzle }: { readonly puzzle: Puzzle }) {
       </dd>
       <dt>Goal</dt>
       <dd>{describeGoal(puzzle)}</dd>
-      {puzzle.newMove !== undefined && (
-        <>
-          <dt>Note</dt>
-          <dd>{puzzle.newMove}</dd>
-        </>
-      )}
     </dl>
+  );
+}
+
+/** A phone needs the room for the board, so there the note is folded at first. */
+function PuzzleNote({ text }: { readonly text: string }) {
+  return (
+    <details open={matchMedia('(min-width: 761px)').matches}>
+      <summary>New in this puzzle</summary>
+      {text}
+    </details>
   );
 }
 
