@@ -292,6 +292,18 @@ withBrowser('the editor and the reports of the lab page', () => {
       await cursorAt('export function lastIndex');
     });
 
+    it('has large buttons on a phone, a menu within the screen, and keeps the focus', async () => {
+      for (const name of ['My work', 'Files']) {
+        expect((await button(name).boundingBox())?.height).toBeGreaterThanOrEqual(44);
+        await button(name).click();
+        expect((await page.locator('.menu:visible').boundingBox())?.x).toBeGreaterThanOrEqual(0);
+        await page.keyboard.press('Escape');
+      }
+      await page.locator('.cm-content').pressSequentially(' ');
+      await button('Save a copy').press('Enter');
+      await expect.poll(() => page.locator(':focus').ariaSnapshot()).toContain('region "Code"');
+    });
+
     it('opens the last lab if the address names none', async () => {
       await page.getByRole('combobox', { name: 'Lab' }).selectOption('2B');
       await page.waitForFunction(() => document.title.startsWith('Lab 2B'));

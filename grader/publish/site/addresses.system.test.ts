@@ -38,6 +38,12 @@ withBrowser('the addresses of the site', () => {
       expect(page.url()).not.toContain('choices');
     });
 
+    it('goes to the next scene for the right arrow, also in the menu of chapters', async () => {
+      await inFrame('select').selectOption({ label: 'Copies' });
+      await inFrame('select').press('ArrowRight');
+      await expect.poll(() => page.url(), { timeout: 100_000 }).toMatch(/#chapter=3&scene=2/);
+    });
+
     it('returns to the last scene of a story from the list of stories', async () => {
       await open('everybody/stories/figure-8');
       await page.goto(new URL('#scene=10', page.url()).href);
@@ -84,6 +90,15 @@ withBrowser('the addresses of the site', () => {
       await run.getByText('The leader crashes').waitFor();
       await page.getByRole('button', { name: 'Back to the text' }).click();
       await expect.poll(() => page.url(), { timeout: 100_000 }).toMatch(/index\.html$/);
+    });
+
+    it('closes a run for Back, and stays on its page', async () => {
+      await open('everybody/index');
+      await page.getByRole('link', { name: 'See it happen' }).click();
+      await page.frameLocator('dialog iframe').locator('button.main').waitFor();
+      await page.evaluate('history.back()');
+      await page.locator('dialog.run').waitFor({ state: 'detached' });
+      expect(page.url()).toMatch(/everybody\/index\.html$/);
     });
 
     it('of the bare playground leads to its page, which the contents and the search have', async () => {

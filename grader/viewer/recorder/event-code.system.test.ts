@@ -86,6 +86,14 @@ withBrowser('the code in a picture', () => {
     expect(await isInView(named, page.getByRole('button', { name: 'Next event' }))).toBe(true);
   });
 
+  it('quotes the named line on the first screen of a phone, and links to its submission', async () => {
+    const page = await onLaptop(`${await picture(GRANTS_NONE)}?submission=<ada>&scenario=2A.11`);
+    await page.setViewportSize({ width: 390, height: 750 });
+    expect(await isInView(page.locator('.faulty-line', { hasText: 'const grant' }))).toBe(true);
+    const back = page.getByRole('link', { name: '← <ada>' });
+    expect(await back.getAttribute('href')).toBe('../failures.html#2A.11');
+  });
+
   it('shows the cluster of a stall as a table, also on a phone', async () => {
     const page = await onLaptop(await picture(GRANTS_NONE));
     const cluster = page.locator('.stalled-cluster');
