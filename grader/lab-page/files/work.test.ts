@@ -147,7 +147,7 @@ describe('the storage', () => {
 it.each(['Log.ts', 'notes.txt', '../a.ts', '/a.ts', '.a.ts', 'a:b.ts', 'contract/a.ts', ''])(
   'a new file cannot be named "%s"',
   (name) => {
-    expect(() => new FakeBrowser().open().add(name)).toThrow(WorkError);
+    expect(() => new FakeBrowser().open().add(name, IN_2A.lab)).toThrow(WorkError);
   },
 );
 
