@@ -1,4 +1,4 @@
-/** Repeats the experiment of the paper's Figure 16 on a Raft, and draws it. docs/students/figure16.md explains it. */
+/** Repeats the experiment of the paper's Figure 16 on a Raft, and draws it. docs/examples/figure16.md explains it. */
 import { writeFileSync } from 'node:fs';
 import { loadRaft, type ReadyRaft } from 'raft-lab-kit';
 import type { Scenario, World } from 'raft-lab-kit/scenario';

@@ -4,7 +4,7 @@ import { type GoToken, goTokens, lineAt } from './tokens.ts';
 import { GRADERS_MODULE } from './versions.ts';
 
 /**
- * The packages of the standard library that a submission may import. `language-notes.md` has the same list. Each
+ * The packages of the standard library that a submission may import. `built-ins.md` has the same list. Each
  * grading compiles or checks all of them, so the list leaves out large packages.
  */
 export const STANDARD_PACKAGES: readonly string[] = [

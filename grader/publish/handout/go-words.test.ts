@@ -20,6 +20,7 @@ const inGo = allLabs.filter(
 const GUIDE = inLanguage(
   ['student-guide', 'troubleshooting', 'language-notes', 'grader-accepts', 'words']
     .map((name) => read(`docs/students/${name}.md`))
+    .concat(read('docs/look-up/built-ins.md'), read('docs/look-up/search.md'))
     .join('\n'),
   'go',
 );

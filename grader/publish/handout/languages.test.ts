@@ -25,6 +25,7 @@ function textIn(language: string): string {
 
 const GUIDE = ['start', 'student-guide', 'language-notes', 'grader-accepts', 'words']
   .map((name) => read(`docs/students/${name}.md`))
+  .concat(read('docs/look-up/built-ins.md'), read('docs/look-up/search.md'))
   .join('\n');
 
 const SKELETONS = {

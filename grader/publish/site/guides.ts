@@ -25,7 +25,7 @@ const LABS: Guides = {
     ...allLabs.map(({ id }) => `labs/${id}/README.md`),
     'labs/2T/README.md',
     ...inDocs('students', 'words language-notes grader-accepts real-cluster'),
-    ...inDocs('look-up', 'glossary trace-format'),
+    ...inDocs('look-up', 'glossary built-ins search real-cluster trace-format'),
   ],
 };
 
@@ -50,7 +50,7 @@ const KIT_ITSELF: Guides = {
     'README.md',
     'docs',
     ...inDocs('look-up', 'cli limits performance library own-library wasm-protocol'),
-    ...inDocs('students', 'figure16'),
+    ...inDocs('examples', 'figure16'),
     'docs/contributors',
     'grader/mutants/catalogues',
   ],
@@ -81,8 +81,11 @@ async function partOf({ title, path, files }: Guides): Promise<SitePart> {
 export async function markdownPage(folder: string, source: string): Promise<MarkdownPage> {
   const text = await kitText(source);
   const [, title = source] = /^# (.+)$/m.exec(text) ?? [];
-  return { path: `${folder}/${nameOf(source)}`, title, source };
+  return { path: `${folder}/${RENAMED.get(source) ?? nameOf(source)}`, title, source };
 }
+
+/** The names of the pages whose file has the same name as another one in their part of the site. */
+const RENAMED = new Map([['docs/look-up/real-cluster.md', 'real-cluster-details']]);
 
 /** `labs/2A/README.md` becomes `2a`, and `docs/look-up/limits.md` becomes `limits`. */
 function nameOf(source: string): string {
