@@ -51,7 +51,8 @@ const FOR_RESULTS = [
 
 const FOR_THE_LIST = { '--columns': ['--roster'], '--encoding': ['--roster'] };
 
-const resumeOption = () => new Option('--resume', 'also continue a grading that has ended');
+const resumeOption = () =>
+  new Option('--resume', 'grade the submissions that an error has left ungraded');
 
 const downloadedOption = () =>
   new Option('--downloaded <time>', 'time of this download, or "now"; a 0 for no upload needs it');

@@ -88,7 +88,7 @@ export interface PlayedScenario extends RunVerdict {
  * Plays one scenario on the Raft in a folder.
  *
  * @param scenario - An id such as `2A.3`, or a scenario of your own. Your own runs in this process, and so does the
- *   Raft, without a sandbox. This gives the process the built-ins of a submission, see docs/teachers/sandbox.md.
+ *   Raft, without a sandbox. This gives the process the built-ins of a submission, see docs/look-up/built-ins.md.
  */
 export async function playScenario(
   folder: string,

@@ -4,7 +4,7 @@
  * A server that does nothing breaks no rule, so without this file it would earn the points of all safety scenarios.
  * And a Raft that never elects a leader would get forty different reports on one mistake.
  *
- * The section "Basic scenarios" of `docs/teachers/scoring.md` has seven rules. Each is quoted here, above its code.
+ * The section "Basic scenarios" of `docs/look-up/rules.md` has seven rules. Each is quoted here, above its code.
  * Every function needs the results of one lab only, so a lab gets the same grade alone and with other labs.
  */
 import { isDropped, type Lab } from './lab.ts';

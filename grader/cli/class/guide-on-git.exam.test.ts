@@ -145,7 +145,11 @@ async function followGuide(): Promise<void> {
   const term = newFolder();
   writeFileSync(join(term, 'course.yaml'), smallCourse());
   const [section = ''] = guide.slice(guide.indexOf('### On Git')).split(/\n##/);
-  const commands = section.match(/(?<=^ {4}raft-lab ).*/gm) ?? [];
+  const shown = section.match(/(?<=^ {4}raft-lab ).*/gm) ?? [];
+  // The guide shows the commands for the first download, and says to repeat them for the others.
+  const commands = Object.keys(DOWNLOADS).flatMap((name) =>
+    shown.map((line) => line.replace('due-2A --lab 2A', `${name} --lab ${name.slice(-2)}`)),
+  );
   const entries = new Map(LOGINS.map((login) => [login, ['', '']]));
   const exitCodes: unknown[] = [];
   let [said, time] = ['', ''];

@@ -133,8 +133,14 @@ async function followGuide(platform: string): Promise<void> {
   const commands = section.match(/(?<=^ {4}raft-lab ).*/gm) ?? [];
   const entries: Entries = { '2A': NAMES.map(() => ''), '2B': NAMES.map(() => '') };
 
+  // The guide shows the commands for the first download, and says to repeat them for the others.
+  const ofTerm = Object.keys(DOWNLOADS).flatMap((name) =>
+    commands.map((line) =>
+      line.replace('first.zip', name).replaceAll('2A', assignmentOf(name).lab),
+    ),
+  );
   let zip = '';
-  for (const words of commands.map((line) => line.split(' '))) {
+  for (const words of ofTerm.map((line) => line.split(' '))) {
     const isGrading = words[1] === 'grade';
     if (isGrading) {
       zip = words[2] ?? '';
@@ -157,7 +163,7 @@ async function followGuide(platform: string): Promise<void> {
   const zero = isCanvas ? '0' : '0.00001';
   expect(entries).toEqual({ '2A': ['16', '20', zero, '18'], '2B': ['20', zero, '18', zero] });
   const flags = new Set(commands.join(' ').match(/--\w+/g));
-  expect([commands.length, flags.size]).toEqual([6, isCanvas ? 5 : 4]);
+  expect([commands.length, flags.size]).toEqual([2, isCanvas ? 5 : 4]);
   if (isCanvas) return;
   const { stdout } = run(['class', 'gradebook', '--lab', '2A', '--student', 'Bob Marsh']);
   expectQuote({ page, after: 'If Bob asks' }, stdout);

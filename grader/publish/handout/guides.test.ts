@@ -23,7 +23,7 @@ function formatTable(head: readonly string[], rows: readonly (readonly string[])
   return Array.from({ length: rows.length + 2 }, (_, at) => line(at)).join('\n');
 }
 
-describe('docs/teachers/instructor-guide.md', () => {
+describe('docs/teachers/scoring.md', () => {
   it('has the points of all labs', { tags: 'renew' }, () => {
     const rows = labs.map(({ id, title, scenarios }) => {
       const of = (kind: string): number =>
@@ -35,7 +35,7 @@ describe('docs/teachers/instructor-guide.md', () => {
     const head = ['lab', 'topic', 'scenarios', 'safety', 'liveness', 'efficiency', 'points'];
     expectQuote(
       {
-        page: 'docs/teachers/instructor-guide.md',
+        page: 'docs/teachers/scoring.md',
         after: '## Points',
         pattern: /^\|.*?(?=\n\n)/ms,
       },

@@ -30,7 +30,11 @@ it('no script, workflow or recipe lets npx fetch a package by its name', () => {
     'grader/publish/handout/action',
     'grader/publish/handout/gradescope',
   ];
-  const recipes = ['docs/teachers/scaling.md', 'docs/teachers/autograders.md'];
+  const recipes = [
+    'docs/teachers/scaling.md',
+    'docs/teachers/autograders.md',
+    ...filesIn('docs/examples').filter((path) => path.includes('/grade')),
+  ];
   const paths = [...scripts.flatMap(filesIn), 'Dockerfile', 'package.json', ...recipes];
   const found = paths.flatMap((path) => {
     const commands = commandsIn(path);

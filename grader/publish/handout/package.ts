@@ -24,6 +24,11 @@ import { declarations } from './types.ts';
 /** The files that pages of the manual show or describe, beside the example for etcd. */
 const ATTACHMENTS = ['docs/examples/figure16.mts', 'docs/images/figure16.svg'];
 
+/** The recipes for Slurm, Kubernetes and GitHub, which instructors copy. */
+const RECIPES = ['grade.sbatch', 'grade-job.yaml', 'grade.yml'].map(
+  (name) => `docs/examples/${name}`,
+);
+
 /** Returns the content of `dist/`. It has the layout of a students' folder, so the same code runs in both. */
 export async function packageContent(): Promise<FileMap> {
   // The documented modules are the library.
@@ -38,7 +43,7 @@ export async function packageContent(): Promise<FileMap> {
     ...(await kitSkeleton()),
     ...(await kitGoModule(GO_FOLDER)),
     ...(await kitGoModule('docs/examples/etcd/')),
-    ...(await kitFiles([...EXAMPLES, START_PAGE, ...STUDENT_PAGES, ...ATTACHMENTS])),
+    ...(await kitFiles([...EXAMPLES, START_PAGE, ...STUDENT_PAGES, ...ATTACHMENTS, ...RECIPES])),
     [PREBUILT.students, zipped(await commonFiles({ lab2T: false }))],
     [PREBUILT.autograder, zipped(await autograderFiles())],
     [PREBUILT.fingerprints, JSON.stringify(await referenceFingerprints())],

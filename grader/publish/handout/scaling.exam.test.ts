@@ -15,7 +15,7 @@ import {
   xargs,
 } from './scaling.test-helper.ts';
 
-const [merge = ''] = /(?<=^ {4})\S*raft-lab class merge .*/m.exec(page) ?? [];
+const [merge = ''] = /(?<=^ {4})raft-lab class merge .*/m.exec(page) ?? [];
 mkdirSync(bin, { recursive: true });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -40,7 +40,7 @@ describe('the merged grades equal those of one machine', () => {
     handIn('right', (text) => text);
     handIn('wrong', (text) => text.replace(/const voteFree = .*;/, 'const voteFree = true;'));
     handIn('broken', (text) => `${text}\nexport const = 1;`);
-    await shell('node_modules/.bin/raft-lab class grade submissions --out one-machine', salt);
+    await shell('raft-lab class grade submissions --out one-machine', salt);
     expect(grades('one-machine')).toMatch(/^broken,7,0,.*^right,7,7,.*^wrong,7,[0-6]/ms);
   });
 

@@ -28,7 +28,7 @@ describe('the recipes name each part once', () => {
   });
 
   it('GNU parallel', () => {
-    expect(parallel).toContain(` "node_modules/.bin/raft-lab ${command('{}')}" ::: 1 2 3 4\n`);
+    expect(parallel).toContain(` "raft-lab ${command('{}')}" ::: 1 2 3 4\n`);
   });
 
   it('Slurm, which .ci/slurm runs', async () => {

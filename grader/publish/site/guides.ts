@@ -34,12 +34,9 @@ const TEACHING: Guides = {
   path: 'teaching',
   files: [
     ...inDocs('teachers', 'instructor-guide course handing-out course-file scoring submissions'),
-    ...inDocs(
-      'teachers',
-      'class-lists class-grading gradebooks late-days repositories autograders',
-    ),
-    ...inDocs('look-up', 'grading-formats'),
+    ...inDocs('teachers', 'class-grading gradebooks late-days repositories autograders'),
     ...inDocs('teachers', 'sandbox scaling'),
+    ...inDocs('look-up', 'rules grading-formats'),
   ],
 };
 
