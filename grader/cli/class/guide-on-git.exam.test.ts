@@ -145,7 +145,8 @@ async function followGuide(): Promise<void> {
   const term = newFolder();
   writeFileSync(join(term, 'course.yaml'), smallCourse());
   const [section = ''] = guide.slice(guide.indexOf('### On Git')).split(/\n##/);
-  const shown = section.match(/(?<=^ {4}raft-lab ).*/gm) ?? [];
+  // A download from Classroom 50 has its own class list, so the guide says to leave that option out.
+  const shown = section.replace(' --roster class.csv', '').match(/(?<=^ {4}raft-lab ).*/gm) ?? [];
   // The guide shows the commands for the first download, and says to repeat them for the others.
   const commands = Object.keys(DOWNLOADS).flatMap((name) =>
     shown.map((line) => line.replace('due-2A --lab 2A', `${name} --lab ${name.slice(-2)}`)),
