@@ -15,7 +15,7 @@ import { BASE_FILE, rememberedFolders, rememberFolders } from './remembered-fold
 import { asScoredBy } from './rescored.ts';
 import { type OtherGradings, writeSummaries } from './summaries.ts';
 import { linksOf, termHashesOf } from './term.ts';
-import { termFor, termOfResults } from './term-file/place.ts';
+import { isWritable, termFor, termOfResults, withLostFacts } from './term-file/place.ts';
 import { recordGrading, statedTime } from './term-file/record-grading.ts';
 import { readTermFacts } from './term-file/store.ts';
 import { readUngraded, writeUngraded } from './ungraded.ts';
@@ -79,7 +79,14 @@ export async function rescore(
   const recorded = from.manifest.term === null ? undefined : join(from.path, from.manifest.term);
   const term = recorded && (termOfResults(from, course) ?? recorded);
   const links = await linksOf(out, { course, term, from });
-  return writeAll([from], out, { ...options, manifest: { ...from.manifest, ...links } });
+  const manifest = { ...from.manifest, ...links };
+  const count = await writeAll([from], out, { ...options, manifest });
+  if (term === undefined || !isWritable(term)) return count;
+  // If the term has lost the facts of the original, the gradebook must notice that in the copy too.
+  const lost = await withLostFacts([from], await readTermFacts(term));
+  if (lost.length === 0)
+    await recordGrading(term, { results: out, download: out }, options.course?.course);
+  return count;
 }
 
 export function refuseShard({ path, manifest }: ResultsDirectory): void {

@@ -292,6 +292,20 @@ describe('the files of a term', () => {
     expect((await instructor.write('2A', '--forget', 'term.json')).code).toBe(0);
   });
 
+  it('know the results of a rescore, unless they lack the results that it copies', async () => {
+    const { instructor, platform } = await graded(canvas(true));
+    const backup = readFileSync(instructor.files.at('term.json'), 'utf8');
+    instructor.course['safetyCap'] = 60;
+    await instructor.run('rescore', 'results-2A', '--out', 'results-2A-2');
+    expect((await instructor.write('2A')).code).toBe(0);
+
+    platform.submit(cyd, '2A', 0);
+    await instructor.grade('2A');
+    instructor.save('term.json', backup);
+    await instructor.run('rescore', 'results-2A-3', '--out', 'results-2A-4');
+    expect(await instructor.write('2A')).toMatchObject({ code: 2, text: saying('lacks them') });
+  });
+
   it('cannot be written on a full disk, which the message says', async () => {
     const { instructor } = await graded(canvas(true));
     vi.spyOn(locks, 'lockFolder').mockRejectedValue(
