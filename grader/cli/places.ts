@@ -2,7 +2,7 @@
  * Finds the kit's files and the user's files. The user's folder, with `skeleton/` and `out/`, is called the project.
  *
  * In a clone and in a students' folder, the kit and the project are the same folder. The installed npm package lies
- * somewhere else, and no command writes into it.
+ * somewhere else, and no command writes into it. A clone's command also takes a students' folder that it runs in.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -37,7 +37,9 @@ export function inKit(path: string): string {
 
 /** Returns a path among the user's files, such as `skeleton` or `out`, relative to the current folder. */
 export function inProject(path: string): string {
-  return fromHere(join(IS_PACKAGE ? projectAround(process.cwd()) : ROOT, path));
+  const around = projectAround(process.cwd());
+  const isStudentsFolder = existsSync(join(around, 'grader/engine'));
+  return fromHere(join(IS_PACKAGE || isStudentsFolder ? around : ROOT, path));
 }
 
 /** The folder of the user's Raft, for commands that name none. */

@@ -1,10 +1,11 @@
-import { readdir, readFile, stat, utimes, writeFile } from 'node:fs/promises';
+import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { keepingParse } from '../formal/tla/kept.ts';
 import { tlaParser } from '../formal/tla/load.ts';
-import { OPTIONS } from '../grade/build.ts';
+import { builtName, OPTIONS } from '../grade/build.ts';
 import { gradingCode } from '../grade/kit-hash.ts';
 import { ALL_PROGRAMS } from '../publish/handout/engine.ts';
 import {
@@ -17,6 +18,7 @@ import {
   removeAtEnd,
 } from '../testing/launcher.test-helper.ts';
 
+const WORKER = 'grader/cli/entries/worker.ts';
 const PROGRAMS = [
   ...ALL_PROGRAMS,
   'grader/bench/measure.ts',
@@ -68,13 +70,25 @@ describe('the start of raft-lab', () => {
   });
 
   it('builds a program again after an edit that keeps the size and the time of its file', async () => {
-    const source = join(kit, 'grader/cli/entries/worker.ts');
+    const source = join(kit, WORKER);
     const text = await readFile(source, 'utf8');
-    const { mtime } = await stat(source);
+    // With a clock that is ahead, no file counts as just changed.
+    const later = 'data:text/javascript,const now = Date.now; Date.now = () => now() + 60000';
+    const start = (...args: string[]) =>
+      execa(process.execPath, ['--import', later, 'grader/cli/raft-lab.mjs', ...args], {
+        cwd: kit,
+      });
+    const grade = () => start('grade', 'reference', '--scenario', '2A.1', '--seeds', '1');
+    const [build = ''] = await builds();
+    // A program is cached only if its sources are some seconds old.
+    const gradeAndList = () => grade().then(() => readdir(join(cache, 'raft-lab-kit', build)));
+    await expect.poll(gradeAndList).toContain(builtName(WORKER));
+    await utimes(source, 1, 1);
+    await start('--help');
+
     await writeFile(source, `!${text.slice(1)}`);
-    await utimes(source, mtime, mtime);
-    const grading = raftLab('grade', 'reference', '--scenario', '2A.1', '--seeds', '1');
-    await expect(grading).rejects.toThrow('grader/cli/entries/worker.ts:1');
+    await utimes(source, 1, 1);
+    await expect(grade()).rejects.toThrow(`${WORKER}:1`);
   });
 });
 

@@ -13,6 +13,7 @@ export default async function setup({ vitest }: TestProject): Promise<() => Prom
   // `tmpdir` reads these variables, in this process and in its child processes.
   for (const name of ['TMPDIR', 'TEMP', 'TMP']) process.env[name] = folder;
   // In watch mode the sources can change, so each test file builds the programs itself.
-  if (!vitest.config.watch) process.env['RAFT_LAB_BUILT'] = folder;
+  if (vitest.config.watch) delete process.env['RAFT_LAB_BUILT'];
+  else process.env['RAFT_LAB_BUILT'] = folder;
   return () => rm(folder, { recursive: true, force: true });
 }
