@@ -6,47 +6,64 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Lab, scenarioIn } from '../run/lab.ts';
+import { type Lab, labWith, scenarioIn } from '../run/lab.ts';
+import type { SeedChoice } from '../run/seeds.ts';
 import type { RunResult } from '../run/verdict.ts';
 import type { SandboxLevel } from '../sandbox/launch/level.ts';
-import type { JobReport, RunDescription, RunJob } from './jobs.ts';
+import type { JobReport, RunJob } from './jobs.ts';
+import { LabRuns } from './lab-runs.ts';
 import { readModule, type StudentModule } from './module-file.ts';
 import { ModuleJudge } from './module-judge.ts';
 import type { GradedWork, WorkSource } from './played-code.ts';
+
+interface GradedLabs {
+  readonly labs: readonly Lab[];
+  readonly seedChoice: SeedChoice;
+}
 
 export class JudgedModule implements GradedWork {
   readonly pool = null;
   readonly broken = null;
   readonly notes = [];
   readonly #source: WorkSource;
-  readonly #labs: readonly Lab[];
+  readonly #graded: GradedLabs;
+  readonly #labRuns = new Map<Lab, LabRuns>();
   readonly #judge: ModuleJudge;
   /** It is read once, so that all exercises judge the same text. */
   #module: Promise<StudentModule> | undefined;
 
-  constructor(source: WorkSource, labs: readonly Lab[], sandbox: SandboxLevel) {
+  constructor(source: WorkSource, graded: GradedLabs, sandbox: SandboxLevel) {
     this.#source = source;
-    this.#labs = labs;
-    this.#judge = new ModuleJudge({ sandbox });
+    this.#graded = graded;
+    this.#judge = new ModuleJudge(sandbox);
   }
 
-  async do({ kind, scenario, seed }: RunJob): Promise<RunDescription> {
+  async do(job: RunJob): Promise<JobReport> {
     this.#module ??= this.#read();
-    const options = { seed, record: kind !== 'play' };
-    return this.#judge.judge(await this.#module, scenarioIn(this.#labs, scenario), options);
+    const module = await this.#module;
+    const scenario = scenarioIn(this.#graded.labs, job.scenario);
+    return this.#judge.judge({ job, module, scenario, runs: this.#runsOf(job.scenario) });
   }
 
   resultOf({ result }: JobReport): RunResult {
-    return result;
+    return this.#runsOf(result.scenario).graded(result);
   }
 
   async record(...[run, take]: Parameters<GradedWork['record']>): Promise<void> {
-    const { trace } = await this.do({ kind: 'record', ...run });
-    if (trace !== null) await take(trace);
+    const report = await this.do({ kind: 'record', ...run });
+    if (report.kind === 'described' && report.trace !== null) await take(report.trace);
   }
 
   close(): void {
     this.#judge.close();
+  }
+
+  #runsOf(scenario: string): LabRuns {
+    const { labs, seedChoice } = this.#graded;
+    const lab = labWith(labs, scenario);
+    const runs = this.#labRuns.get(lab) ?? LabRuns.planned({ lab, seedChoice });
+    this.#labRuns.set(lab, runs);
+    return runs;
   }
 
   /** Reads the module. If it is missing because the whole submission could not be read, it returns that error. */

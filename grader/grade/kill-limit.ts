@@ -33,13 +33,9 @@ export class KillLimit {
     this.#planned = planned;
   }
 
-  get isReached(): boolean {
-    return this.#killed.length >= KILLS_MAX;
-  }
-
   /** Decides whether a run is left out. Returns its result "not played" if so, and `null` if it must be played. */
   skipped(run: Pick<RunResult, 'scenario' | 'seed'>): RunResult | null {
-    if (!this.isReached) return null;
+    if (this.#killed.length < KILLS_MAX) return null;
     const cause = this.#killed.findLast((killed) => this.#ends(killed.scenario, run.scenario));
     return cause === undefined ? null : notPlayed(run, cause);
   }
@@ -75,7 +71,7 @@ export class KillLimit {
 }
 
 /** The result of a run after the limit. */
-export function notPlayed(
+function notPlayed(
   run: Pick<RunResult, 'scenario' | 'seed'>,
   last: Pick<RunResult, 'verdict' | 'text'>,
 ): RunResult {

@@ -56,6 +56,8 @@ export const UNHASHED = [
   'grader/run/search/simplify.ts',
   'grader/run/search/state-space.ts',
   'grader/run/search/worlds.ts',
+  'grader/worker/practice-console.ts',
+  'grader/worker/stopwatch.ts',
   'grader/worker/reproduce/',
   'grader/grade/questions/',
   'grader/worker/reader/trace-files.ts',
@@ -112,19 +114,19 @@ function sha256(text: string): string {
  * Collects the code that decides a grade.
  *
  * @param folder - The root of the kit's sources.
- * @param kept - The folder of a build of these sources. The bundle is kept there, because making it takes a second.
+ * @param build - The folder of a build of these sources. The bundle is cached there, because making it takes a second.
  */
-export async function gradingCode(folder: string, kept?: string): Promise<GradingCode> {
+export async function gradingCode(folder: string, build?: string): Promise<GradingCode> {
   const root = realpathSync.native(folder);
   const code =
-    kept === undefined ? await bundleGradingCode(root) : await bundleWithCache(root, kept);
+    build === undefined ? await bundleGradingCode(root) : await bundleWithCache(root, build);
   return { ...code, skeleton: skeletonChecksums(join(root, 'skeleton')) };
 }
 
 type BundledCode = Omit<GradingCode, 'skeleton'>;
 
-async function bundleWithCache(root: string, kept: string): Promise<BundledCode> {
-  const file = join(kept, 'grading-code.json');
+async function bundleWithCache(root: string, build: string): Promise<BundledCode> {
+  const file = join(build, 'grading-code.json');
   try {
     return JSON.parse(await readFile(file, 'utf8'));
   } catch {

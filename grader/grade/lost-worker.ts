@@ -1,11 +1,13 @@
-/**
- * Turns the end of a worker process into the verdict on its job. `grade` and `lab` manage their workers differently,
- * but both get their verdicts here. Both first repeat a job if the machine may have ended its process.
- */
+/** Turns the end of a worker process into the verdict on its job. */
 import { checkContainer } from '../sandbox/launch/container.ts';
 import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
 import { restoreError, type WorkerFault } from './jobs.ts';
-import { judgeSpentTime, type LostJob, type ProcessorTime } from './process/limits.ts';
+import {
+  judgeSilence,
+  judgeSpentTime,
+  type LostJob,
+  type ProcessorTime,
+} from './process/limits.ts';
 import { cannotStart } from './process/startup.ts';
 import { ABORTED, type ProcessEnd, signalOf } from './process/watched-process.ts';
 
@@ -40,7 +42,7 @@ export function judgeLostWorker(
       checkUserLimits(OF_A_PROCESS);
       throw restoreError(end);
     case 'silent':
-      return hung(end);
+      return judgeSilence(end.handler, end.wasAnnouncing && end.handler === null);
     case 'memory':
       return outOfMemory(end, memoryMb);
     case 'time':
@@ -50,14 +52,6 @@ export function judgeLostWorker(
     case 'gone':
       return end.code === ABORTED ? outOfMemory(end, memoryMb) : exited(end);
   }
-}
-
-function hung({ handler, wasAnnouncing }: LostWorker): LostJob {
-  const isLoading = wasAnnouncing && handler === null;
-  const text = isLoading
-    ? 'the submission never finishes loading'
-    : `${handler ?? 'a handler'} never returns`;
-  return { verdict: 'endless loop', text, handler, unfinished: 'killed' };
 }
 
 function outOfMemory({ handler }: LostWorker, memoryMb: number): LostJob {

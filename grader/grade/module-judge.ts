@@ -11,17 +11,23 @@ import { findParser, type ParserFiles } from '../formal/tla/parser-files.ts';
 import { damaged } from '../run/installation-error.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { resultOfLoadError, SubmissionError } from '../run/submission-error.ts';
-import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { resultWithoutRun } from '../run/verdict.ts';
 import { launch } from '../sandbox/launch/launch.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { machineError } from '../sandbox/launch/machine-fault.ts';
 import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
 import { buildProgram } from './build.ts';
-import { descriptionOf, type RunDescription } from './jobs.ts';
+import {
+  descriptionOf,
+  type JobReport,
+  type RunDescription,
+  type RunJob,
+  reportOfLostJob,
+} from './jobs.ts';
 import { readableJudgeSource } from './judge-source.ts';
-import { KILLS_MAX, notPlayed } from './kill-limit.ts';
+import type { LabRuns } from './lab-runs.ts';
 import type { StudentModule } from './module-file.ts';
-import { ProcessorTime } from './process/limits.ts';
+import { judgeSpentTime, ProcessorTime, RUN_MS } from './process/limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
@@ -35,7 +41,7 @@ import { parseWorkerMessage } from './worker-message.ts';
 
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';
 
-const LIMITS = { heapMb: 1_024, memoryMb: 1_536, exerciseMs: 30_000 } as const;
+const LIMITS = { heapMb: 1_024, memoryMb: 1_536 } as const;
 const TEST_MODULE = '---- MODULE Specify ----\n====\n';
 
 /** The first message to the process. */
@@ -51,14 +57,13 @@ export interface ExerciseRequest extends ExerciseOptions {
   readonly text: string;
 }
 
-export interface ModuleJudgeOptions {
-  /** Like a reader, the process always has at least the level `process`. */
-  readonly sandbox?: SandboxLevel;
-  /** The processor time for one exercise, in milliseconds. */
-  readonly exerciseMs?: number;
-}
-
-interface JudgingOptions extends Partial<Omit<ExerciseOptions, 'scenario'>> {
+/** A job with everything that the judge needs for it. */
+interface ExerciseOrder {
+  readonly job: RunJob;
+  readonly module: StudentModule;
+  readonly scenario: Scenario;
+  /** The limits of the exercise's lab. */
+  readonly runs: LabRuns;
   /** Drops the exercise if it has not started. */
   readonly signal?: AbortSignal;
 }
@@ -67,42 +72,32 @@ let program: Promise<string> | null = null;
 
 /** Starts its process for the first exercise, and keeps it for other versions of the module. */
 export class ModuleJudge {
-  readonly #options: ModuleJudgeOptions;
+  readonly #sandbox: SandboxLevel;
   /** Runs one exercise at a time. The queue needs no worker, because this class keeps the process itself. */
   readonly #queue = new WorkQueue({ size: 1, open: () => null });
-  /** The text that was judged last, and its exercises that had to be killed. */
-  #killed = { text: '', results: new Map<string, RunResult>() };
   #child: WatchedProcess | null = null;
   #isClosed = false;
 
-  constructor(options: ModuleJudgeOptions = {}) {
-    this.#options = options;
+  /** @param sandbox - Like a reader, the process always has at least the level `process`. */
+  constructor(sandbox: SandboxLevel = DEFAULT_LEVEL) {
+    this.#sandbox = atLeast(sandbox, 'process') ? sandbox : 'process';
   }
 
   /**
-   * Judges one exercise. With `record`, the report also has a run that shows the mistake. A user waits for that report,
-   * so it goes to the front of the queue.
+   * Judges one exercise. Unless the job is `play`, the report also has a run that shows the mistake. A user waits for
+   * that report, so it goes to the front of the queue.
    *
    * @throws InstallationError if the process cannot start.
    * @throws Error for a bug in the kit.
    */
-  async judge(
-    module: StudentModule,
-    scenario: Scenario,
-    { seed = 1, record = false, signal }: JudgingOptions = {},
-  ): Promise<RunDescription> {
-    if (module instanceof SubmissionError) {
-      const run = { scenario: scenario.id, seed };
-      return descriptionOf(resultOfLoadError(run, module));
-    }
-    const request = { text: module, scenario, seed, record };
-    return this.#queue.run(
-      () => {
-        signal?.throwIfAborted();
-        return this.#do(request);
-      },
-      { urgent: record },
-    );
+  async judge({ job, module, scenario, runs, signal }: ExerciseOrder): Promise<JobReport> {
+    if (module instanceof SubmissionError) return descriptionOf(resultOfLoadError(job, module));
+    const request = { text: module, scenario, seed: job.seed, record: job.kind !== 'play' };
+    const start = (): Promise<JobReport> => {
+      signal?.throwIfAborted();
+      return runs.do(job, ({ total }) => this.#do(job, request, total));
+    };
+    return this.#queue.run(start, { urgent: request.record });
   }
 
   close(): void {
@@ -112,33 +107,16 @@ export class ModuleJudge {
   }
 
   /** Asks the judge, and turns the end of its process into the verdict "out of budget". */
-  async #do(request: ExerciseRequest): Promise<RunDescription> {
-    const { text, seed, scenario, record } = request;
-    if (this.#killed.text !== text) this.#killed = { text, results: new Map() };
-    const { results } = this.#killed;
-    const run = { scenario: scenario.id, seed };
-    // A killed exercise is not tried again on the same text. After three kills, the others are left out too, unless a
-    // user asks for a report.
-    const earlierKill = results.get(scenario.id);
-    if (earlierKill !== undefined) return descriptionOf(earlierKill);
-    const killAtLimit = [...results.values()].at(KILLS_MAX - 1);
-    if (killAtLimit !== undefined && !record) return descriptionOf(notPlayed(run, killAtLimit));
-
-    const first = await this.#ask(request);
+  async #do(job: RunJob, request: ExerciseRequest, total: ProcessorTime): Promise<JobReport> {
+    const first = await this.#ask(request, total);
     const isFinal = first.kind !== 'ended' || !isWorthAnotherTry(first);
-    const answer = isFinal ? first : await this.#ask(request);
+    const answer = isFinal ? first : await this.#ask(request, total);
     if (answer.kind !== 'ended') return answer;
 
     if (answer.why !== 'unstarted') await this.#checkMachine(request);
-    const result = resultWithoutRun(
-      run,
-      'out of budget',
-      this.#explainEnd(answer, request),
-      'killed',
-    );
-    // A report also searches for a run that shows the mistake. If only that is killed, the verdict must not change.
-    if (!record) results.set(scenario.id, result);
-    return descriptionOf(result);
+    if (answer.why === 'time' && total.isSpent) return reportOfLostJob(job, judgeSpentTime(total));
+    const text = this.#explainEnd(answer, request);
+    return descriptionOf(resultWithoutRun(job, 'out of budget', text, 'killed'));
   }
 
   /**
@@ -148,20 +126,19 @@ export class ModuleJudge {
    */
   async #checkMachine(request: ExerciseRequest): Promise<void> {
     checkUserLimits(OF_A_PROCESS);
-    const answer = await this.#ask(
-      { ...request, text: TEST_MODULE, record: false },
-      LIMITS.exerciseMs,
-    );
+    const answer = await this.#ask({ ...request, text: TEST_MODULE, record: false }, null);
     if (answer.kind !== 'ended' || answer.why === 'fault') return;
     throw machineError(`the judge ends on a test module (${answer.text || answer.why})`);
   }
 
   /**
    * Sends one request, and starts the process if necessary. Returns the report, or the way in which the process ended.
+   *
+   * @param total - The lab's budget, if the request counts towards it.
    */
   async #ask(
     request: ExerciseRequest,
-    exerciseMs: number = this.#options.exerciseMs ?? LIMITS.exerciseMs,
+    total: ProcessorTime | null,
   ): Promise<RunDescription | ProcessEnd> {
     const { scenario, seed } = request;
     // The judge replies like a worker to a job `describe`, so the same code validates the reply.
@@ -171,7 +148,7 @@ export class ModuleJudge {
     if (this.#isClosed) this.#child.kill();
     const answer = await this.#child.ask<RunDescription | ProcessEnd>(
       request,
-      new ProcessorTime(exerciseMs),
+      new ProcessorTime(RUN_MS, total),
       (value) => {
         const message = parseWorkerMessage(value, job);
         if (message?.kind === 'described') return message;
@@ -192,10 +169,9 @@ export class ModuleJudge {
    * @throws Error if the process ended for another reason, for which the module is not to blame.
    */
   #explainEnd({ why, text, code }: ProcessEnd, { scenario }: ExerciseRequest): string {
-    const { exerciseMs = LIMITS.exerciseMs } = this.#options;
     const name = scenario.definition ?? scenario.id;
     if (why === 'unstarted') throw cannotStart('the judge of modules', MODULE_WORKER, text);
-    if (why === 'time') return `${name} takes more than ${exerciseMs / 1_000} s of processor time`;
+    if (why === 'time') return `${name} takes more than ${RUN_MS / 1_000} s of processor time`;
     if (why === 'memory' || code === ABORTED) {
       return `${name} needs more than ${LIMITS.heapMb} MB of memory`;
     }
@@ -204,7 +180,6 @@ export class ModuleJudge {
   }
 
   async #start(): Promise<WatchedProcess> {
-    const { sandbox = DEFAULT_LEVEL } = this.#options;
     program ??= buildProgram(MODULE_WORKER);
     const first: Omit<JudgeStart, 'token'> = {
       source: await readableJudgeSource(),
@@ -212,7 +187,7 @@ export class ModuleJudge {
       parser: await Promise.resolve().then(findParser).catch(damaged('the parser of TLA+')),
     };
     return new WatchedProcess({
-      launch: launch(atLeast(sandbox, 'process') ? sandbox : 'process', {
+      launch: launch(this.#sandbox, {
         program: await program,
         memoryMb: LIMITS.heapMb,
         reads: Object.values(first.parser),

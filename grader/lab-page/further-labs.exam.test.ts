@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { batchHandlerOn, runnerOn } from '../cli/lab/runner.test-helper.ts';
+import { handlerOn, runnerOn } from '../cli/lab/runner.test-helper.ts';
 import { temporaryFolder } from '../grade/process/cleanup.ts';
 import { describeJob } from '../grade/scenario-jobs.ts';
 import { MISTAKES, studentRaft } from '../mutants/student.test-helper.ts';
@@ -15,11 +15,12 @@ import { ROOT } from '../sandbox/root.ts';
 import { brokenRules, withBrowser } from '../testing/browser.test-helper.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
 import { PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
+import { doQuietly } from '../worker/local/do-quietly.ts';
 import { loadSubmission } from '../worker/local/load-submission.ts';
 import { filesWhere, isOfService } from './files/file-names.ts';
 import { downloadWork, loadRaft, pointsOn, typeFile } from './lab-page.test-helper.ts';
 import { filesIn, SITE } from './site.test-helper.ts';
-import { hashBatch, outputsOfWorker } from './whole-lab.test-helper.ts';
+import { hashJob, outputsOfWorker } from './whole-lab.test-helper.ts';
 import { useBrowser, visit } from './whole-lab-setup.test-helper.ts';
 
 withBrowser('the labs in a browser', () => {
@@ -140,17 +141,17 @@ withBrowser('the labs in a browser', () => {
         .poll(() => page.getByRole('region', { name: 'Result' }).textContent())
         .toContain('of: Map(1) { 1 => 2 }');
       const input = { scenario, result: scenario.failure ?? expect.fail() };
-      const job = { lab: lab.id, jobs: [describeJob(input, PICTURED_EVENTS)] };
-      const inNode = batchHandlerOn(submission)(job);
+      const job = describeJob(input, PICTURED_EVENTS);
+      const inNode = doQuietly(handlerOn(submission), job);
       const search = lab.scenarios.find((one) => one.search !== undefined)?.id ?? expect.fail();
-      const finding = hashBatch(lab.id, search);
+      const finding = hashJob(search);
       expect(round.results.grades.get(search)?.verdict).not.toBe('passed');
       expect(await outputsOfWorker(page, files, [job, finding])).toEqual([
         inNode,
-        batchHandlerOn(submission)(finding),
+        doQuietly(handlerOn(submission), finding),
       ]);
       expect(code[0]).toContain('State outside the state: `seen` (election.ts:');
-      expect(inNode[0]?.kind === 'described' && plainText(inNode[0].steps).join()).toContain(
+      expect(inNode.kind === 'described' && plainText(inNode.steps).join()).toContain(
         'of: Map(1) { 1 => 2 }',
       );
     });

@@ -9,12 +9,12 @@ import { judgeExercise } from '../formal/exercises/judge.ts';
 import { moduleWith, parse, source } from '../formal/exercises/judged.test-helper.ts';
 import type { JobReport } from '../grade/jobs.ts';
 import { temporaryFolder } from '../grade/process/cleanup.ts';
-import { batchHandler } from '../practice/round/batch.ts';
 import { zipped } from '../publish/handout/files.ts';
 import { homeFor } from '../publish/site/home.tsx';
 import { buildLabPage } from '../publish/site/labs.ts';
 import { buildSite } from '../publish/site/site.ts';
 import { storiesFor } from '../publish/site/stories.tsx';
+import { fileOf } from '../run/lab.ts';
 import { bundle } from '../sandbox/compile/bundle.ts';
 import { load } from '../sandbox/load/load.ts';
 import { loadService } from '../sandbox/load/load-service.ts';
@@ -30,13 +30,14 @@ import {
 } from '../testing/other-browsers.test-helper.ts';
 import { describeExercise } from '../worker/describe-exercise.ts';
 import { loaderOf } from '../worker/job-handler.ts';
+import { doQuietly } from '../worker/local/do-quietly.ts';
 import { loadSubmission } from '../worker/local/load-submission.ts';
 import { raftRuns } from '../worker/raft-runs.ts';
 import { serviceJobs } from '../worker/service-jobs.ts';
 import { LAB_FILES, type SourceFiles } from './lab-site.ts';
 import { filesIn } from './site.test-helper.ts';
 import type { TlaJobs } from './tla/protocol.ts';
-import { hashBatch, outputsOfWorker } from './whole-lab.test-helper.ts';
+import { hashJob, outputsOfWorker } from './whole-lab.test-helper.ts';
 
 const REFERENCE = join(ROOT, 'reference');
 const FILES = await filesIn(REFERENCE);
@@ -228,14 +229,15 @@ describe.each(browsers)('$name', ({ name, open }) => {
 
   it.each(KINDS)('gives the hashes and verdicts of Node.js in lab $lab', async (kind) => {
     await openLab(kind.lab);
-    const jobs = someScenarios(kind.lab).map(({ id }) => hashBatch(kind.lab, id, kind.traceUpTo));
+    const jobs = someScenarios(kind.lab).map(({ id }) => hashJob(id, kind.traceUpTo));
     const { specification } = await loadSubmission(REFERENCE);
     const code = await bundle(REFERENCE, { main: kind.main, isQuoted: true });
     const work = kind.loader(code, { copied: true });
-    const doBatch = batchHandler(work, { labs: allLabs, specification });
-    const inNode = jobs.map((batch) => doBatch(batch));
+    const labs = allLabs.filter((lab) => fileOf(lab) === kind.main);
+    const doJob = work({ labs, specification });
+    const inNode = jobs.map((job) => doQuietly(doJob, job));
     expect(await outputsOfWorker(tab, FILES, jobs, kind.program)).toEqual(inNode);
-    const hashes = inNode.flat().map(hashIn);
+    const hashes = inNode.map(hashIn);
     expect(new Set(hashes).size).toBe(jobs.length);
   });
 

@@ -1,19 +1,20 @@
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { batchHandlerOn } from '../cli/lab/runner.test-helper.ts';
+import { handlerOn } from '../cli/lab/runner.test-helper.ts';
 import type { JobReport } from '../grade/jobs.ts';
 import { ROOT } from '../sandbox/root.ts';
 import { withBrowser } from '../testing/browser.test-helper.ts';
 import { openBrowser } from '../testing/chromium.test-helper.ts';
 import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
+import { doQuietly } from '../worker/local/do-quietly.ts';
 import { loadSubmission } from '../worker/local/load-submission.ts';
 import { loadRaft, pointsOn, visitLab } from './lab-page.test-helper.ts';
 import { filesIn } from './site.test-helper.ts';
-import { gradeOfDownload, hashBatch, outputsOfWorker } from './whole-lab.test-helper.ts';
+import { gradeOfDownload, hashJob, outputsOfWorker } from './whole-lab.test-helper.ts';
 
-function hashIn([report]: readonly JobReport[]): string {
-  return report?.kind === 'described' ? report.hash : expect.fail();
+function hashIn(report: JobReport): string {
+  return report.kind === 'described' ? report.hash : expect.fail();
 }
 
 withBrowser('the labs in a browser', () => {
@@ -38,10 +39,10 @@ withBrowser('the labs in a browser', () => {
       // A search that finds nothing has no run to hash. `further-labs.exam.test.ts` compares one that finds a failure.
       const jobs = scenarios
         .filter(({ search }) => search === undefined)
-        .map((one) => hashBatch(id, one.id));
+        .map((one) => hashJob(one.id));
       const inBrowser = outputsOfWorker(page, files, jobs);
-      const doBatch = batchHandlerOn(await loadSubmission(folder));
-      const inNode = jobs.map((batch) => doBatch(batch));
+      const doJob = handlerOn(await loadSubmission(folder));
+      const inNode = jobs.map((job) => doQuietly(doJob, job));
       expect(await inBrowser).toEqual(inNode);
       expect(new Set(inNode.map(hashIn)).size).toBe(jobs.length);
       expect(errors).toEqual([]);

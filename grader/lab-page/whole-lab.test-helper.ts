@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { Page } from '../../.ci/tools/playwright.ts';
+import type { RunJob } from '../grade/jobs.ts';
 import { temporaryFolder } from '../grade/process/cleanup.ts';
-import type { JobBatch } from '../practice/round/batch.ts';
 import type { Grade } from '../run/points.ts';
 import { ROOT } from '../sandbox/root.ts';
 import type { BrowserTab } from '../testing/other-browsers.test-helper.ts';
@@ -28,7 +28,7 @@ export async function gradeOfDownload(page: Page, options: readonly string[]): P
 export function outputsOfWorker(
   page: Pick<BrowserTab, 'evaluate'>,
   files: SourceFiles,
-  jobs: readonly JobBatch[],
+  jobs: readonly RunJob[],
   program: string = LAB_FILES.reportWorker,
 ): Promise<unknown[]> {
   const input = {
@@ -56,14 +56,14 @@ export function outputsOfWorker(
     });
     const bundle = await ask({ kind: 'compile', files });
     const outputs: unknown[] = [];
-    for (const batch of jobs as JobBatch[])
-      outputs.push(await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle } : {}) }));
+    for (const job of jobs as RunJob[])
+      outputs.push(await ask({ kind: 'job', job, ...(outputs.length === 0 ? { bundle } : {}) }));
     worker.terminate();
     return outputs;
   }, input);
 }
 
 /** A description of the first run, which has its hash. */
-export function hashBatch(lab: string, scenario: string, traceUpTo = 0): JobBatch {
-  return { lab, jobs: [{ kind: 'describe', scenario, seed: 1, traceUpTo }] };
+export function hashJob(scenario: string, traceUpTo = 0): RunJob {
+  return { kind: 'describe', scenario, seed: 1, traceUpTo };
 }

@@ -1,7 +1,7 @@
 /** The steps of lab 3 catch the mistakes that they warn of, and the reports lead to them. */
 import { expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
-import { asDescribed } from '../grade/jobs.ts';
+import { describedRun } from '../grade/jobs.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failureText } from '../run/report/failure-text.ts';
 import { plainText } from '../run/report/plain-text.ts';
@@ -25,7 +25,7 @@ async function reportOn(id: string | Mutant, scenario: string): Promise<string> 
   const result = playServiceRun(choice, false);
   const described = describeService(choice, { traceUpTo: 0, alive() {} });
   const { code, steps, keySteps = [] } = described;
-  const run = asDescribed(result, described);
+  const { run } = describedRun(result, described);
   const grade = gradeScenario(choice.scenario, [result]);
   return failureText({ scenario: grade, run, code, steps, replay: '' })
     .concat(plainText(keySteps))

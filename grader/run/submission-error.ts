@@ -47,3 +47,13 @@ export function resultOfLoadError(
 ): RunResult {
   return { ...resultWithoutRun(run, verdict, message), problems };
 }
+
+/** Restores the error from the result of {@link resultOfLoadError}; `null` for any other result. */
+export function loadErrorIn({ text, problems }: RunResult): SubmissionError | null {
+  if (problems === undefined) return null;
+  const [first] = problems;
+  const hasOneLine = problems.length === 1 && first?.line !== undefined;
+  return hasOneLine
+    ? new SubmissionError(first.message, `${first.file}:${first.line}`)
+    : new SubmissionError(text);
+}

@@ -7,13 +7,13 @@ import { play } from '../run/play.ts';
 import type { Subject } from '../run/subject.ts';
 import type { RunResult } from '../run/verdict.ts';
 import type { JobSetting, JobSignals } from './job-handler.ts';
-import { KeptRuns } from './kept-runs.ts';
+import { RunCache } from './run-cache.ts';
 
 export interface RaftContext extends Omit<JobSetting, 'raft'> {
   readonly subject: Subject;
 }
 
-export const keptRuns = new KeptRuns<RunResult>();
+export const runCache = new RunCache<RunResult>();
 
 export function playJob(
   context: RaftContext,
@@ -24,7 +24,7 @@ export function playJob(
   const { seed, checkDeterminism: record } = job;
   const played = play({ ...judgedIn(context, job), seed, subject, record, calling });
   const result = checkDeterminism(played, subject, { calling });
-  if (job.keepsRun) keptRuns.keep(subject, result, played);
+  if (job.cachesRun) runCache.add(subject, result, played);
   return { kind: 'played', result };
 }
 

@@ -24,7 +24,7 @@ import { describeEarlierViolations } from './describe/describe-earlier.ts';
 import { describeFailedRun } from './describe/describe-run.ts';
 import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
-import { judgedIn, keptRuns, playJob, type RaftContext } from './play-job.ts';
+import { judgedIn, playJob, type RaftContext, runCache } from './play-job.ts';
 
 /** Returns the handler for the jobs `play`, `describe` and `diagnose`. `grade/jobs.ts` says what each job asks for. */
 export function raftRuns(subject: Subject, { labs, specification }: JobSetting): JobHandler {
@@ -37,7 +37,8 @@ export function raftRuns(subject: Subject, { labs, specification }: JobSetting):
         return describeJob(context, job, { calling, alive });
       case 'diagnose': {
         const options = { broken: job.broken, labs, alive };
-        const explanation = explained(specification(), readRecording(job.trace), options);
+        const lines = explained(specification(), readRecording(job.trace), options);
+        const explanation = shortLines(lines);
         return { ...descriptionOf(resultWithoutRun(job, 'passed', '')), explanation };
       }
       default:
@@ -59,13 +60,13 @@ function describeJob(
   const repeat = job.isFirstPlay ? playOnce : play;
   // The listener collects what the code prints at each event.
   const playWithOutput = (listener: Property): RunResult => {
-    const kept = keptRuns.take(subject, job);
-    if (!kept?.recording) return repeat({ ...run, properties: [listener, ...run.properties] });
-    // The worker has kept this run from a search, which discarded the output. So the servers only repeat its steps.
+    const cached = runCache.take(subject, job);
+    if (!cached?.recording) return repeat({ ...run, properties: [listener, ...run.properties] });
+    // The worker has cached this run from a search, which discarded the output. So the servers only repeat its steps.
     // `firstDivergence` does that, and tells the listener of each event. Its result is not needed.
-    const event = listener.watch(kept.recording.run);
-    firstDivergence(kept.recording, subject.forRun?.() ?? subject, { calling, event });
-    return kept;
+    const event = listener.watch(cached.recording.run);
+    firstDivergence(cached.recording, subject.forRun?.() ?? subject, { calling, event });
+    return cached;
   };
   const [played, outputs] = isLocal ? overheard(playWithOutput) : [repeat(run), null];
   const printed = played.recording === null ? undefined : outputs?.get(played.recording.run);

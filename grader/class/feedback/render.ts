@@ -4,7 +4,7 @@
  */
 
 import { plainly } from '../../base/text/visible.ts';
-import { asDescribed, reportedParts } from '../../grade/jobs.ts';
+import { describedRun } from '../../grade/jobs.ts';
 import type { Grade, LabGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { distinct, type Failure, failuresOf } from '../../run/report/failures.ts';
@@ -147,7 +147,7 @@ export function detailsFor(
   const details = { scenario, run: result, about, replay: replayFor(audience, facts, failure) };
   const replayed = runs.find((run) => run.scenario === scenario.id && run.seed === result.seed);
   if (replayed === undefined) return details;
-  return { ...details, run: asDescribed(result, replayed), ...reportedParts(replayed) };
+  return { ...details, ...describedRun(result, replayed) };
 }
 
 /**

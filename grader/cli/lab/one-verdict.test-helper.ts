@@ -6,6 +6,7 @@ import { Session } from '../../grade/session.ts';
 import type { LabResults } from '../../practice/round/results.ts';
 import { LabRound } from '../../practice/round/round.ts';
 import type { Workers } from '../../practice/round/runner.ts';
+import type { Lab } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import type { SandboxLevel } from '../../sandbox/launch/level.ts';
 import { ROOT } from '../../sandbox/root.ts';
@@ -21,8 +22,21 @@ export async function withRaft(base: 'skeleton' | 'reference', raft: string): Pr
   return folder;
 }
 
-export async function inLab(workers: Workers, folder: string, id: string): Promise<LabResults> {
-  const labs = selectLabs({ scenario: [id] });
+/** The lab of a scenario with only that scenario, by default with its own number of seeds. */
+function labsWithOnly(id: string, seeds?: number): readonly Lab[] {
+  return selectLabs({ scenario: [id] }).map((lab) => ({
+    ...lab,
+    scenarios: lab.scenarios.map((one) => ({ ...one, seeds: seeds ?? one.seeds })),
+  }));
+}
+
+export async function inLab(
+  workers: Workers,
+  folder: string,
+  id: string,
+  seeds?: number,
+): Promise<LabResults> {
+  const labs = labsWithOnly(id, seeds);
   const choice = { labs, folder, isWhole: false, past: [], earlier: [], showsOutput: true };
   const round = new LabRound(choice, { workers, signal: new AbortController().signal });
   await round.play();
@@ -33,8 +47,9 @@ export async function inGrading(
   sandbox: SandboxLevel,
   folder: string,
   id: string,
+  seeds?: number,
 ): Promise<ScenarioGrade | undefined> {
-  const [labs, programs] = [selectLabs({ scenario: [id] }), await buildPrograms()];
+  const [labs, programs] = [labsWithOnly(id, seeds), await buildPrograms()];
   const options = { folder, labs, programs, sandbox, seedChoice: { firstSeed: 1 }, jobs: 1 };
   const session = await Session.open(options);
   const grade = await session.grade().finally(() => session.close());

@@ -1,25 +1,20 @@
 import { expect } from 'vitest';
-import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import type { JobReport } from '../../grade/jobs.ts';
 import { describeJob, gradeOf, playJobs } from '../../grade/scenario-jobs.ts';
-import { mainFilesOf } from '../../run/lab.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { selectByName } from '../common/selection.ts';
-import { loadCode } from './lab-code.ts';
+import { countingRunner } from './runner.test-helper.ts';
 
-/** Expects that the kept run of a lab's search gives the report of a new search, with fewer handler calls. Returns that report. */
+/** Expects that the cached run of a lab's search gives the report of a new search, with fewer handler calls. Returns that report. */
 export async function expectOneSearch(folder: string, lab: string): Promise<JobReport | undefined> {
-  const labs = selectByName(lab);
-  const scenario = labs[0]?.scenarios.find(({ search }) => search) ?? expect.fail('no search');
-  const doBatch = await loadCode(folder, mainFilesOf(labs));
-  const counted = (jobs: readonly RunJob[]): { reports: readonly JobReport[]; calls: number } => {
-    let calls = 0;
-    return { reports: doBatch({ lab, jobs }, undefined, () => calls++), calls };
-  };
+  const [selected = expect.fail('no lab')] = selectByName(lab);
+  const scenario = selected.scenarios.find(({ search }) => search) ?? expect.fail('no search');
+  const counted = await countingRunner(folder, selected);
   const { reports } = counted(playJobs(scenario, { checksDeterminism: true }));
   const [failed = expect.fail('the search passes')] = failuresOf([gradeOf(scenario, reports)]);
   const jobs = [describeJob(failed, Infinity)];
-  const [kept, again] = [counted(jobs), counted(jobs)];
-  expect(kept.reports).toEqual(again.reports);
-  expect(kept.calls).toBeLessThan(again.calls);
-  return kept.reports[0];
+  const [cached, again] = [counted(jobs), counted(jobs)];
+  expect(cached.reports).toEqual(again.reports);
+  expect(cached.calls).toBeLessThan(again.calls);
+  return cached.reports[0];
 }

@@ -26,7 +26,7 @@ import type { ScreenState } from './views.ts';
 
 const USUAL = { columns: 80, rows: 24 };
 
-/** Plays until the next thing has its steps. */
+/** Plays until the next failure has its steps. */
 async function firstReport(choice: LabChoice, workers: Workers): Promise<LabResults> {
   const running = new AbortController();
   const onResults = ({ next }: LabResults): void => {

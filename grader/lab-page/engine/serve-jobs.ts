@@ -4,8 +4,7 @@
  */
 
 import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
-import { type BatchHandler, batchHandler } from '../../practice/round/batch.ts';
-import type { Lab } from '../../run/lab.ts';
+import { fileOf, type Lab } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
@@ -14,24 +13,26 @@ import { consoleWith, printCall } from '../../sandbox/load/console.ts';
 import { hasCopiedMuch } from '../../sandbox/load/copy/deep-copies.ts';
 import { placesEvalCode } from '../../viewer/playground/evaluate.ts';
 import { quietly } from '../../worker/console.ts';
-import type { Loader } from '../../worker/job-handler.ts';
+import type { JobHandler, JobSignals, Loader } from '../../worker/job-handler.ts';
+import { doQuietly } from '../../worker/local/do-quietly.ts';
 import { compile } from '../compiler/compile.ts';
 import { loadInspector } from './node-parts.ts';
 import type { WebAnswer, WebRequest } from './protocol.ts';
 
 /** The time between two signs of life, in milliseconds. */
 const SIGN_MS = 500;
+/** The number of handler calls between two looks at the clock, which is slow in a browser. */
+const CALLS_PER_LOOK = 16;
 
 let lastSignAt = 0;
-/** The seed of the last sign of life in this batch. */
-let lastSignSeed: number | null = null;
+let calls = 0;
 
 /** Answers the page's requests for the code that begins at `main`. */
 export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
   /** The specification from the request `start`. */
   let source: SpecSource | null = null;
   /** Runs jobs on the bundle that came last. */
-  let doBatch: BatchHandler | null = null;
+  let doJob: JobHandler | null = null;
   async function outputOf(request: WebRequest): Promise<unknown> {
     switch (request.kind) {
       case 'start':
@@ -40,21 +41,22 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
         await lockDown({ console: consoleWith(printCall) });
         return null;
       case 'compile':
-        doBatch = null;
+        doJob = null;
         return compile(request.files, main);
-      case 'jobs': {
-        const { batch, bundle } = request;
+      case 'job': {
+        const { job, bundle, announce } = request;
         if (bundle !== undefined) {
           // `confined` evaluates the code in a compartment of SES. In WebKit, its errors would then have no line
           // numbers, so the code runs unconfined there. The built-in objects are frozen in either case.
           // `copied` copies the results of handlers in either case too, as a grading does.
           const work = quietly(() => load(bundle, { confined: placesEvalCode(), copied: true }));
-          // A specification keeps every value that it has computed, so each bundle gets a new one.
-          doBatch = batchHandler(work, { labs, specification: compiledOnce(source) });
+          const labsOfFile = labs.filter((lab) => fileOf(lab) === main);
+          // A specification caches every value that it has computed, so each bundle gets a new one.
+          doJob = work({ labs: labsOfFile, specification: compiledOnce(source) });
+          sendSign();
         }
-        if (doBatch === null) throw new Error('there is no code yet');
-        lastSignSeed = null;
-        return doBatch(batch, alive);
+        if (doJob === null) throw new Error('there is no code yet');
+        return doQuietly(doJob, job, { alive, calling: announce ? announceCall : countCall });
       }
     }
   }
@@ -68,13 +70,23 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
   });
 }
 
-/** Sends a sign of life if a new seed has begun, or if the last sign is older than {@link SIGN_MS}. */
-function alive(seed: number): void {
-  const now = performance.now();
-  if (seed === lastSignSeed && now - lastSignAt < SIGN_MS) return;
-  lastSignAt = now;
-  lastSignSeed = seed;
-  send({ kind: 'alive', seed, isCopying: hasCopiedMuch() });
+const announceCall: JobSignals['calling'] = (_server, handler) => {
+  send({ kind: 'alive', isCopying: false, handler });
+};
+
+function countCall(): void {
+  calls += 1;
+  if (calls % CALLS_PER_LOOK === 0) alive();
+}
+
+/** Sends a sign of life if the last one is older than {@link SIGN_MS}. */
+function alive(): void {
+  if (performance.now() - lastSignAt >= SIGN_MS) sendSign();
+}
+
+function sendSign(): void {
+  lastSignAt = performance.now();
+  send({ kind: 'alive', isCopying: hasCopiedMuch() });
 }
 
 function send(answer: WebAnswer): void {

@@ -9,6 +9,14 @@ withBrowser('endless loops on the lab page', () => {
   describeSlow('the lab page', () => {
     useBrowser();
 
+    it('names the handler that hangs, as a grading does', async () => {
+      const { page } = await visit();
+      await loadRaft(page, raftWith({ inside: "/(a+)+$/.test('a'.repeat(60) + 'b');" }));
+      const result = page.getByRole('region', { name: 'Result' });
+      const verdict = result.getByText(/never returns/).first();
+      expect(await verdict.textContent({ timeout: 240_000 })).toContain('restart never returns');
+    });
+
     it('outlives code that fills the memory', async () => {
       const { page, requested } = await visit();
       // Playwright gives up on a page when one of its frames crashes. So the page tells the server what it shows.

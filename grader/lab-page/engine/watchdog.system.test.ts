@@ -20,7 +20,7 @@ withBrowser('endless loops on the lab page', () => {
         .first()
         .waitFor();
       await loadRaft(page, raftWith({ after: BACKTRACKING }), '3.zip');
-      await result.getByText('a handler never returns').first().waitFor();
+      await result.getByText('the submission never finishes loading').first().waitFor();
       // The next scenario hangs now.
       await loadRaft(page, raftWith({}), '4.zip');
       expect(await pointsOn(page)).toBe(0);

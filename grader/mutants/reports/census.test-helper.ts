@@ -80,7 +80,7 @@ export function firstReportIn(
     for (let seed = 1; seed <= scenario.seeds; seed++) {
       const job = { scenario: scenario.id, seed };
       const played = doJob(
-        { ...job, kind: 'play', checkDeterminism: seed === 1, keepsRun: true },
+        { ...job, kind: 'play', checkDeterminism: seed === 1, cachesRun: true },
         SIGNALS,
       );
       if (played.result.verdict === 'passed') continue;

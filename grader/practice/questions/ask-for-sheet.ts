@@ -1,9 +1,10 @@
 /** Gets the questions for a student's practice, for `lab --questions` and the lab page. */
+import { LabRuns } from '../../grade/lab-runs.ts';
+import { timeLimits } from '../../grade/process/limits.ts';
 import { questionsJob, sheetIn, sheetWithoutRun } from '../../grade/questions/job.ts';
 import type { QuestionLab, QuestionSheet } from '../../grade/questions/sheet.ts';
-import { RAFT_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type JobRunner, KilledJob } from '../round/runner.ts';
+import type { JobRunner } from '../round/runner.ts';
 
 /**
  * Makes a sheet with new questions, in a worker.
@@ -15,16 +16,13 @@ export async function askForSheet(
   lab: QuestionLab,
 ): Promise<QuestionSheet> {
   const seed = Math.floor(Math.random() * 2 ** 32);
-  const jobs = [questionsJob({ lab, seed, reader: 'student' })];
+  const job = questionsJob({ lab, seed, reader: 'student' });
   try {
     const runner = await open();
-    const batch = { lab, jobs, workload: { file: RAFT_FILE, runs: [] } };
-    const [report] = await runner.do(batch, true);
-    if (report === undefined) throw new Error('a worker did not answer');
-    return sheetIn(report);
+    const runs = new LabRuns(timeLimits([], Boolean(runner.modules?.length)));
+    return sheetIn(await runner.do({ job, lab: { id: lab }, runs }));
   } catch (error) {
-    if (error instanceof SubmissionError || error instanceof KilledJob)
-      return sheetWithoutRun(error.message);
+    if (error instanceof SubmissionError) return sheetWithoutRun(error.message);
     throw error;
   }
 }

@@ -104,7 +104,7 @@ export interface LabResults extends LabChoice {
   /** The runs after a lab has passed, see `more-seeds.ts`; `null` before they begin, and after one has failed. */
   readonly moreSeeds: SeedProgress | null;
   /** The seeds of those runs that have failed in this round or an earlier one, by scenario. */
-  readonly unlucky: ReadonlyMap<string, readonly number[]>;
+  readonly failingSeeds: ReadonlyMap<string, readonly number[]>;
 }
 
 /** The results before anything is played. */
@@ -124,7 +124,7 @@ export function noResults(choice: LabChoice): LabResults {
     printed: [],
     slowCode: [],
     moreSeeds: null,
-    unlucky: new Map(),
+    failingSeeds: new Map(),
   };
 }
 
@@ -213,12 +213,13 @@ export function warningLines(results: LabResults): readonly string[] {
   const unjudged = [...results.grades.values()].filter(({ verdict }) => verdict === 'not judged');
   const run = results.next?.failure?.run;
   const own = results.labs.flatMap((lab) => gradesOf(lab, results));
-  // A killed run is the last to become the next thing, although it may cost the most. So it gets a warning.
+  // A killed run is the last to become the next failure, although it may cost the most. So it gets a warning.
   const showsFinishedRun = run !== undefined && !run.unfinished;
   const killed = showsFinishedRun ? own.find(({ failure }) => failure?.unfinished) : undefined;
-  const isUnlucky = run !== undefined && results.unlucky.get(run.scenario)?.includes(run.seed);
+  const isExtraSeed =
+    run !== undefined && results.failingSeeds.get(run.scenario)?.includes(run.seed);
   return [
-    ...(isUnlucky
+    ...(isExtraSeed
       ? [
           `${run.scenario} passed by luck, and fails with seed ${run.seed}. Your points here now include that seed.`,
         ]
@@ -230,7 +231,7 @@ export function warningLines(results: LabResults): readonly string[] {
   ].map(plainly);
 }
 
-/** Counts the other scenarios of the lab that break the same rule as the next thing. */
+/** Counts the other scenarios of the lab that break the same rule as the next failure. */
 export function sameRuleCount(results: LabResults): number {
   const { next } = results;
   const rule = next?.failure?.run.rule?.id;
@@ -360,7 +361,7 @@ export function progressText(results: LabResults): string {
 }
 
 /**
- * The text to show while there is no next thing yet. A scenario may already have failed, while an earlier one, which
+ * The text to show while there is no next failure yet. A scenario may already have failed, while an earlier one, which
  * would come first, is still running.
  */
 export function pendingText({ grades }: LabResults): string {

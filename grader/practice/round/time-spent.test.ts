@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
 import { slowCodeLines } from './time-spent.ts';
 
-const batch = { totalMs: 4_000, handlerMs: { restart: 400, clientRequest: 2_800 }, cloneMs: 0 };
+const run = { totalMs: 4_000, handlerMs: { restart: 400, clientRequest: 2_800 }, cloneMs: 0 };
 
 it('names structuredClone, or else the slowest handler', () => {
-  expect(slowCodeLines([batch, { ...batch, cloneMs: 2_400 }], 1)[0]).toMatch(
+  expect(slowCodeLines([run, { ...run, cloneMs: 2_400 }], 1)[0]).toMatch(
     /^Your handlers took 80% of the time, structuredClone alone 30%\./,
   );
-  expect(slowCodeLines([batch, batch], 1)[0]).toContain('clientRequest alone 70%.');
+  expect(slowCodeLines([run, run], 1)[0]).toContain('clientRequest alone 70%.');
 });
 
 it('says nothing about a short wait, also if many workers have shared the time', () => {
-  expect(slowCodeLines([batch], 1)).toEqual([]);
-  expect(slowCodeLines([batch, batch], 4)).toEqual([]);
+  expect(slowCodeLines([run], 1)).toEqual([]);
+  expect(slowCodeLines([run, run], 4)).toEqual([]);
 });
 
 it('says nothing if the grader took the time, even about code that clones', () => {

@@ -14,7 +14,7 @@ import type { Failure } from '../../run/report/failures.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Subject } from '../../run/subject.ts';
 import { raftRuns } from '../raft-runs.ts';
-import { doJobs } from './do-jobs.ts';
+import { doQuietly } from './do-quietly.ts';
 
 export interface LoadedSubmission {
   readonly folder: string;
@@ -31,7 +31,8 @@ export function playScenario(
 ): ScenarioGrade {
   const labs = [{ ...lab, scenarios: [scenario, ...lab.scenarios] }];
   const doJob = raftRuns(subject, { labs, specification });
-  return gradeOf(scenario, doJobs(doJob, playJobs(scenario, { seeds })));
+  const reports = playJobs(scenario, { seeds }).map((job) => doQuietly(doJob, job));
+  return gradeOf(scenario, reports);
 }
 
 /** Plays the failed run of a Raft again, and describes it. */
@@ -41,6 +42,6 @@ export function describeFailure(
   { folder, subject, specification }: LoadedSubmission,
 ): TracedFailure {
   const doJob = raftRuns(subject, { labs: [lab], specification });
-  const [report] = doJobs(doJob, [describeJob(failure, Number.POSITIVE_INFINITY)]);
+  const report = doQuietly(doJob, describeJob(failure, Number.POSITIVE_INFINITY));
   return describedFailure(briefFailure(failure, lab, folder), lab, report);
 }

@@ -1,5 +1,6 @@
 /** Plays a saved schedule on a Raft, and describes its failure. */
 
+import { shortened } from '../../base/text/shortened.ts';
 import type { SuspectOptions } from '../../diagnosis/suspect.ts';
 import { searchRules } from '../../formal/conformance/judged-scenario.ts';
 import { descriptionOf, type RunDescription, type ScheduleJob } from '../../grade/jobs.ts';
@@ -51,7 +52,7 @@ function playAndDescribe(
   );
   if (ended === null) return null;
   const { server = null, handler = null, rule = null } = ended.blame;
-  const result = resultWithoutRun(job, ended.verdict, ended.message);
+  const result = resultWithoutRun(job, ended.verdict, shortened(ended.message));
   const run = recordingOf({ schedule, events, ended });
   return {
     ...descriptionOf({ ...result, server, handler, rule, events: events.length }),
