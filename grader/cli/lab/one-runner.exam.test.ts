@@ -1,21 +1,24 @@
 /** `lab` and `grade` give the same result for a run whose worker is lost. The limits are lower here, to save time. */
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as limits from '../../grade/process/limits.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
-import { inGrading, inLab, withRaft } from './one-verdict.test-helper.ts';
-import { inWorkers } from './workers.ts';
 
-const time = vi.hoisted(() => ({ runMs: 0, labMs: 0 }));
+const LIMITS = '../../grade/process/limits.ts';
 
-vi.mock('../../grade/process/limits.ts', async (original) => ({
-  ...(await original<typeof limits>()),
-  SILENT_MS: 2_000,
-  MEMORY_MB: 128,
-  timeLimits: (): limits.TimeLimits => ({ runMs: () => time.runMs, processorMs: time.labMs }),
-}));
-
-const workers = await inWorkers(1);
-afterAll(() => workers.close());
+/** Gives lower limits to the modules that are imported next. Test files share their modules, so the test undoes it. */
+function lowerLimits(runMs: number, processorMs: number): void {
+  vi.resetModules();
+  vi.doMock(LIMITS, async (original) => ({
+    ...(await original<typeof limits>()),
+    SILENT_MS: 2_000,
+    MEMORY_MB: 128,
+    timeLimits: (): limits.TimeLimits => ({ runMs: () => runMs, processorMs }),
+  }));
+  onTestFinished(() => {
+    vi.doUnmock(LIMITS);
+    vi.resetModules();
+  });
+}
 
 const BACKTRACKING = "/(a+)+$/.test('a'.repeat(60) + 'b');";
 
@@ -40,8 +43,11 @@ const CASES = [
   },
 ].map((one) => ({ runMs: 60_000, labMs: 60_000, ...one }));
 
-it.for(shard(CASES, CASES.slice(0, 1)))('lab and grade agree on $what', async (one) => {
-  Object.assign(time, one);
+it.for(shard(CASES, []))('lab and grade agree on $what', async (one) => {
+  lowerLimits(one.runMs, one.labMs);
+  const { inGrading, inLab, withRaft } = await import('./one-verdict.test-helper.ts');
+  const workers = await (await import('./workers.ts')).inWorkers(1);
+  onTestFinished(() => workers.close());
   const folder = await withRaft(
     'reference',
     `import { raft as correct } from './stubs.ts';
