@@ -55,6 +55,9 @@ export const needsAnySend =
   needs.sendInstall |
   needs.sendInstalled;
 
+/** The bit of a property without `needs`. `watchAll` sets it for every event. */
+export const ANY_EVENT = 1 << 27;
+
 /** All bits are set in -1. */
 const everything = -1;
 

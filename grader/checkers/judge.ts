@@ -1,6 +1,6 @@
 /** Runs properties over a trace, either live or after the run. */
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
-import { contentOf } from './event-mask.ts';
+import { ANY_EVENT, contentOf } from './event-mask.ts';
 import { isSafetyRule } from './harmless.ts';
 import type { EventCheck, Fault, Property, WrongPart } from './property.ts';
 
@@ -19,7 +19,8 @@ export interface Violation {
 /** A property in one run. */
 interface Watcher {
   readonly property: Property;
-  readonly needs: number | undefined;
+  /** The bits of the events that it sees. */
+  readonly needs: number;
   readonly judge: EventCheck;
 }
 
@@ -32,18 +33,23 @@ export function watchAll(
   run: RunInfo,
 ): (event: TraceEvent) => Violation | null {
   const watchers = properties.map(
-    (property): Watcher => ({ property, needs: property.needs, judge: property.watch(run) }),
+    (property): Watcher => ({
+      property,
+      needs: property.needs ?? ANY_EVENT,
+      judge: property.watch(run),
+    }),
   );
+  const allNeeds = watchers.reduce((bits, { needs }) => bits | needs, 0);
 
   return (event) => {
     // Skip losses: rules judge servers, and a server cannot observe a loss.
     if (event.kind === 'lost') return null;
-    const content = contentOf(event);
+    const content = contentOf(event) | ANY_EVENT;
+    if ((content & allNeeds) === 0) return null;
     let firstHarmless: Violation | null = null;
     for (let at = 0; at < watchers.length; at += 1) {
       const watcher = watchers[at] as Watcher;
-      const isNeeded = watcher.needs === undefined || (watcher.needs & content) !== 0;
-      if (!isNeeded) continue;
+      if ((watcher.needs & content) === 0) continue;
       const fault = watcher.judge(event);
       if (fault === null) continue;
       const violation = violationOf(watcher.property, event, fault);

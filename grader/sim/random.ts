@@ -29,11 +29,22 @@ interface Generator {
   next(): number;
 }
 
+/** The first states of recent streams, by their names. All runs of a decision table use the same few streams. */
+const starts = new Map<string, readonly number[]>();
+const STARTS_MAX = 256;
+
 function generatorOf(name: string): Generator {
-  const start = new DataView(sha256(utf8ToBytes(name)).buffer);
+  if (starts.size >= STARTS_MAX) starts.clear();
+  const start = starts.get(name) ?? startOf(name);
+  starts.set(name, start);
+  return xoroshiro128plusFromState(start);
+}
+
+function startOf(name: string): readonly number[] {
+  const hash = new DataView(sha256(utf8ToBytes(name)).buffer);
   // The generator's state is the first 16 bytes of the hash, as four numbers of 32 bits.
   const littleEndian = true;
-  return xoroshiro128plusFromState([0, 4, 8, 12].map((at) => start.getInt32(at, littleEndian)));
+  return [0, 4, 8, 12].map((at) => hash.getInt32(at, littleEndian));
 }
 
 export class Stream {

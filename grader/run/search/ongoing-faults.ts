@@ -31,6 +31,11 @@ const NOISE_MS = 100;
 const LOAD_DELAY = [6, CALM.delay[1]] as const;
 /** The longest time between two checks for a command or noise that is due, in microseconds. */
 const TICK = 1_000;
+const REQUESTS: readonly Message['type'][] = [
+  'RequestVoteRequest',
+  'AppendEntriesRequest',
+  'InstallSnapshotRequest',
+];
 
 interface OngoingFaultOptions extends Healing {
   /** The events of the run so far. */
@@ -149,18 +154,20 @@ function isNewer(one: Machine, other: Machine): boolean {
 
 /** For each server of a liveness check, the first request of each type that another of them sent to it. */
 function firstRequests(cluster: Cluster, { servers, events }: OngoingFaultOptions): Letter[] {
-  const isMeant = ({ type, from, to }: Message): boolean =>
-    type.endsWith('Request') && servers.includes(from) && servers.includes(to);
-  const first = new Map<string, Letter>();
+  const first: Letter[] = [];
+  const isFirst = ({ type, from, to }: Message): boolean =>
+    !first.some(({ message }) => message.to === to && message.type === type) &&
+    servers.includes(from) &&
+    servers.includes(to);
   for (const event of events) {
     if (event.kind !== 'step') continue;
     for (const effect of event.effects) {
-      if (effect.type !== 'send' || !isMeant(effect.message)) continue;
+      if (effect.type !== 'send' || !REQUESTS.includes(effect.message.type)) continue;
       const { message } = effect;
-      const key = `${message.type} ${message.to}`;
+      if (!isFirst(message)) continue;
       const [from, to] = [cluster.place(message.from), cluster.place(message.to)];
-      if (!first.has(key)) first.set(key, { kind: 'message', from, to, message, sentAt: event.n });
+      first.push({ kind: 'message', from, to, message, sentAt: event.n });
     }
   }
-  return [...first.values()];
+  return first;
 }
