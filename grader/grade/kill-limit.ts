@@ -7,12 +7,13 @@
  * - If a run of a scenario was killed, its remaining runs are left out. The other scenarios go on.
  * - A basic scenario decides the points of others, so it gets more chances. It ends only if its first three runs were
  *   killed. The scenarios that depend on it could then earn nothing, so they end with it.
+ * - An exercise of lab 2S has only one run, so the three kills end all later exercises.
  *
  * Each lab has a limit of its own, so the kills in one lab cost no points in another.
  */
 
 import { basisOf, isNeeded } from '../run/basis.ts';
-import { type Lab, scenarioIn } from '../run/lab.ts';
+import { kindOf, type Lab, scenarioIn } from '../run/lab.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import { isKilled, type RunResult, resultWithoutRun } from '../run/verdict.ts';
 
@@ -53,6 +54,7 @@ export class KillLimit {
   /** True if a killed run of the scenario `killed` ends `scenario`, once the limit is reached. */
   #ends(killed: string, scenario: string): boolean {
     const planned = this.#planned;
+    if (planned !== undefined && kindOf(planned.lab).form === 'module') return true;
     if (!planned?.lab.basis.includes(killed)) return killed === scenario;
     const { lab } = planned;
     // `isNeeded` is false for a basic scenario that a course can drop after the grading. The scenarios that depend on
