@@ -1,7 +1,7 @@
 /** The costs of another process: its time, its processor time and its memory. */
 import { existsSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';
-import { usageOf } from '../grade/process/usage.ts';
+import { usageOf } from '../sandbox/process/usage.ts';
 
 /** The costs of a whole process. */
 export interface Cost {

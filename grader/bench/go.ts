@@ -2,8 +2,8 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findGo } from '../grade/go/toolchain.ts';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
 import type { Edit } from '../sandbox/compile/bundle.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { ROOT } from '../sandbox/root.ts';
 import { costIn, GO_SOLUTION, line } from './grading.ts';
 import { median } from './median.ts';

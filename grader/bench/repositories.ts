@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { UsageError } from '../cli/command-line.ts';
 import { inKit } from '../cli/places.ts';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { costOf } from './cost.ts';
 import { COMMAND, costIn, line } from './grading.ts';
 

@@ -3,8 +3,8 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { UsageError } from '../cli/command-line.ts';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
 import { filesOf } from '../publish/handout/files.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { costOf } from './cost.ts';
 import { COMMAND, line } from './grading.ts';
 

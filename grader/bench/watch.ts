@@ -9,8 +9,6 @@ import { inThisProcess, inWorkers } from '../cli/lab/workers.ts';
 import { inKit, usualRaft } from '../cli/places.ts';
 import { WatchedRounds } from '../cli/watch/rounds.ts';
 import { screenRows } from '../cli/watch/screen.ts';
-import { defaultJobs } from '../grade/process/capacity.ts';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { mutants } from '../mutants/mutants.ts';
 import {
@@ -22,6 +20,8 @@ import {
 import { LabRound } from '../practice/round/round.ts';
 import type { Workers } from '../practice/round/runner.ts';
 import { unpainted } from '../run/report/terminal.ts';
+import { defaultJobs } from '../sandbox/process/capacity.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { median } from './median.ts';
 
 const MUTANT = 'any-log-wins';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { refuseCaseTwins } from './grade-class.ts';
 import { writeOnce } from './intake/open-submission.ts';
 

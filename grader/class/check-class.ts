@@ -7,13 +7,13 @@ import { plainly } from '../base/text/visible.ts';
 import type { Programs } from '../grade/build.ts';
 import { PlayedCode } from '../grade/played-code.ts';
 import { Pool } from '../grade/pool.ts';
-import { WorkQueue } from '../grade/process/work-queue.ts';
 import { fileOf, isRaftLab, type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
 import { formAmong } from '../run/languages.ts';
 import { isUnloaded } from '../run/report/failure-text.ts';
 import { isKilled } from '../run/verdict.ts';
 import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
+import { WorkQueue } from '../sandbox/process/work-queue.ts';
 import { type ClassSource, findCohort, refuseUnmatched } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import {

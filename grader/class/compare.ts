@@ -1,11 +1,11 @@
 /** Compares two gradings of a class, and explains every grade that differs. */
 
 import { visible } from '../base/text/visible.ts';
+import { labOf } from '../grade/formats/results.ts';
+import { unplayable } from '../grade/formats/test-result.ts';
 import type { LabGrade, ScenarioGrade } from '../run/points.ts';
 import { lossesOf } from '../run/report/losses.ts';
 import type { StoredSubmission } from './directory.ts';
-import { labOf } from './formats/results.ts';
-import { unplayable } from './formats/test-result.ts';
 import { differences, type Manifest } from './manifest.ts';
 
 export interface Grading {

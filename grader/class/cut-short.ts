@@ -1,5 +1,5 @@
 /** Finds the submissions that lost points for runs which were killed, or never began. */
-import type { Results } from './formats/results.ts';
+import type { Results } from '../grade/formats/results.ts';
 
 export const CUT_SHORT = 'not played to its end';
 

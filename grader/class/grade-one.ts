@@ -1,6 +1,7 @@
 /** Grades one submission of a class, and stores everything about it. */
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
+import { unplayable } from '../grade/formats/test-result.ts';
 import { bundleTestRaft } from '../grade/machine/trial.ts';
 import type { Reader } from '../grade/reader-process.ts';
 import { Session } from '../grade/session.ts';
@@ -27,7 +28,6 @@ import {
   describeFailures,
   feedbackFiles,
 } from './feedback/describe-failures.ts';
-import { unplayable } from './formats/test-result.ts';
 import {
   hashOf,
   type OpeningOptions,

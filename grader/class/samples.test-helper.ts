@@ -13,10 +13,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { zipSync } from 'fflate';
 import { labs } from '../../labs/index.ts';
+import type { Results } from '../grade/formats/results.ts';
 import { mutants } from '../mutants/mutants.ts';
 import type { Lab } from '../run/lab.ts';
 import type { StoredSubmission } from './directory.ts';
-import type { Results } from './formats/results.ts';
 import type { ClassGrading } from './grade-class.ts';
 
 export const folderOf = (name: string): string =>

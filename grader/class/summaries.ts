@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { unplayable } from '../grade/formats/test-result.ts';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
 import { formsOf } from '../run/languages.ts';
 import { viewerFile } from '../viewer/bundles/viewer-files.ts';
@@ -11,7 +12,6 @@ import { type ResultsDirectory, type StoredSubmission, submissionFolder } from '
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { csv } from './formats/csv.ts';
 import { PERSON_FIELDS } from './formats/person.ts';
-import { unplayable } from './formats/test-result.ts';
 import { readBrief } from './report/brief-results.ts';
 import { furtherMaps } from './report/heat-map.tsx';
 import { type Hours, hoursIn } from './report/hours.ts';

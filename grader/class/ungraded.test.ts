@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { perfect } from '../grade/formats/samples.test-helper.ts';
 import { resultsText } from '../run/report/results.ts';
 import { ResultsDirectory } from './directory.ts';
-import { perfect } from './formats/samples.test-helper.ts';
 import { type Manifest, manifestOf } from './manifest.ts';
 import { merge, rescore } from './merge.ts';
 import { classListOf } from './regrade.ts';

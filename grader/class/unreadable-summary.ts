@@ -1,6 +1,7 @@
 /** The last lines of a grading: who has no regular grade, and why. */
+
+import { unplayable } from '../grade/formats/test-result.ts';
 import type { StoredSubmission } from './directory.ts';
-import { unplayable } from './formats/test-result.ts';
 import { NOTHING } from './intake/open-submission.ts';
 import { RAFT_FINDERS } from './intake/part-files.ts';
 

@@ -2,8 +2,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { formatsOfOne } from '../class/formats/index.ts';
-import { context, sample, unloaded } from '../class/formats/samples.test-helper.ts';
+import { formatsOfOne } from '../grade/formats/index.ts';
+import { context, sample, unloaded } from '../grade/formats/samples.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-convert-'));

@@ -36,7 +36,7 @@ ${FOR_GRADEBOOKS}`,
         const { readResultsFile } = await import('./common/files.ts');
         const { convert, sourceOf } = await import('./common/formats.ts');
         const { cappedAt } = await import('../run/points.ts');
-        const { redactFor } = await import('../class/formats/redact.ts');
+        const { redactFor } = await import('../grade/formats/redact.ts');
         const { optionalOutput } = await import('../output/file.ts');
         const { noteIgnoredCourse, openCourse } = await import('./common/course.ts');
         const { weighLabs } = await import('../grade/course/apply.ts');

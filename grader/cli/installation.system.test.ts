@@ -2,8 +2,8 @@ import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { buildPrograms, builtName } from '../grade/build.ts';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
 import { textsIn } from '../output/disk.test-helper.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 
 // The worker of this installation is damaged.

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { contentOf, filesOfRelease } from '../testing/releases/releases.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { OUTPUTS } from './outputs.test-helper.ts';

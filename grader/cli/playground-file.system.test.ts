@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
 import { scheduleText } from '../run/search/file.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { scheduleFor } from '../viewer/playground/clusters.ts';
 

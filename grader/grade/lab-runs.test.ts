@@ -4,10 +4,10 @@ import { lab as lab2S } from '../../labs/2S/lab.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Schedule } from '../run/schedule.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { judgeSilence, judgeSpentTime } from '../sandbox/process/limits.ts';
+import { WorkQueue } from '../sandbox/process/work-queue.ts';
 import { type JobReport, type RunJob, reportOf, reportOfLostJob } from './jobs.ts';
 import { type JobBudget, LabRuns } from './lab-runs.ts';
-import { judgeSilence, judgeSpentTime } from './process/limits.ts';
-import { WorkQueue } from './process/work-queue.ts';
 import { playJobs } from './scenario-jobs.ts';
 
 const HANG_MS = 7_500;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { InstallationError } from '../run/installation-error.ts';
+import { ProcessorTime } from '../sandbox/process/limits.ts';
 import { judgeLostWorker, type LostWorker } from './lost-worker.ts';
-import { ProcessorTime } from './process/limits.ts';
 
 function judge(facts: Partial<LostWorker>, spentMs = 0) {
   const total = new ProcessorTime(60_000);

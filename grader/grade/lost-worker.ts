@@ -1,15 +1,15 @@
 /** Turns the end of a worker process into the verdict on its job. */
 import { checkContainer } from '../sandbox/launch/container.ts';
 import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
-import { restoreError, type WorkerFault } from './jobs.ts';
 import {
   judgeSilence,
   judgeSpentTime,
   type LostJob,
   type ProcessorTime,
-} from './process/limits.ts';
-import { cannotStart } from './process/startup.ts';
-import { ABORTED, type ProcessEnd, signalOf } from './process/watched-process.ts';
+} from '../sandbox/process/limits.ts';
+import { cannotStart } from '../sandbox/process/startup.ts';
+import { ABORTED, type ProcessEnd, signalOf } from '../sandbox/process/watched-process.ts';
+import { restoreError, type WorkerFault } from './jobs.ts';
 
 /** The end of a worker, and its work at that moment. */
 export interface LostWorker extends ProcessEnd, Omit<WorkerFault, 'kind'> {

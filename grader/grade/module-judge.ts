@@ -16,6 +16,16 @@ import { launch } from '../sandbox/launch/launch.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { machineError } from '../sandbox/launch/machine-fault.ts';
 import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
+import { judgeSpentTime, ProcessorTime, RUN_MS } from '../sandbox/process/limits.ts';
+import { cannotStart } from '../sandbox/process/startup.ts';
+import {
+  ABORTED,
+  ForeignMessage,
+  isWorthAnotherTry,
+  type ProcessEnd,
+  WatchedProcess,
+} from '../sandbox/process/watched-process.ts';
+import { WorkQueue } from '../sandbox/process/work-queue.ts';
 import { buildProgram } from './build.ts';
 import {
   descriptionOf,
@@ -27,16 +37,6 @@ import {
 import { readableJudgeSource } from './judge-source.ts';
 import type { LabRuns } from './lab-runs.ts';
 import type { StudentModule } from './module-file.ts';
-import { judgeSpentTime, ProcessorTime, RUN_MS } from './process/limits.ts';
-import { cannotStart } from './process/startup.ts';
-import {
-  ABORTED,
-  ForeignMessage,
-  isWorthAnotherTry,
-  type ProcessEnd,
-  WatchedProcess,
-} from './process/watched-process.ts';
-import { WorkQueue } from './process/work-queue.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { whyNot } from '../sandbox/launch/launch.ts';
 import type { SandboxLevel } from '../sandbox/launch/level.ts';
+import { READY } from '../sandbox/process/frames.ts';
 import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { bundleIn, readerOf } from './bundle-task.ts';
 import { textUpTo } from './message-schemas.ts';
-import { READY } from './process/frames.ts';
 import type { Task } from './reader-messages.ts';
 import { Reader } from './reader-process.ts';
 

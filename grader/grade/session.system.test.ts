@@ -5,11 +5,11 @@ import { labs } from '../../labs/index.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Grade } from '../run/points.ts';
 import { plainText } from '../run/report/plain-text.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { FILL, TRAP, tinyModule } from '../sandbox/wasm/modules.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
-import { temporaryFolder } from './process/cleanup.ts';
 import { Session, type SessionOptions } from './session.ts';
 
 /** Two scenarios of lab 2A that do not depend on each other. */

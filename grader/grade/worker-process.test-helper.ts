@@ -2,9 +2,9 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SandboxLevel } from '../sandbox/launch/level.ts';
+import { READY } from '../sandbox/process/frames.ts';
 import type { RunJob } from './jobs.ts';
 import { Pool, type PoolOptions } from './pool.ts';
-import { READY } from './process/frames.ts';
 
 export const job: RunJob = { kind: 'play', scenario: '2A.1', seed: 1, checkDeterminism: false };
 

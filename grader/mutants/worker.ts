@@ -5,7 +5,7 @@ import {
   type OpenSpecification,
   type SpecSource,
 } from '../formal/conformance/spec-query.ts';
-import { serveTasks } from '../grade/process/task-process.ts';
+import { serveTasks } from '../sandbox/process/task-process.ts';
 import { type GradingPlan, playGradings } from './gradings.ts';
 
 export interface GradingTask {

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 
 /** Makes a folder with these files, and returns a function for the paths in it. */
 export function folderWith(files: Readonly<Record<string, string>>): (path?: string) => string {

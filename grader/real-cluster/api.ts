@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../../skeleton/contract/service.ts';
-import { isFromHere } from './from-here.ts';
-import { HttpError } from './http-error.ts';
+import { isFromHere } from '../base/http/from-here.ts';
+import { HttpError } from '../base/http/http-error.ts';
 
 /**
  * Identifies a request by its headers `x-client` and `x-request`: a client's name and a rising number. A client that

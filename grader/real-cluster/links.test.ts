@@ -3,7 +3,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Message } from '../../skeleton/contract/index.ts';
-import { newToken } from '../grade/process/frames.ts';
+import { newToken } from '../sandbox/process/frames.ts';
 import { type LinkParcel, Links } from './links.ts';
 
 const token = newToken();

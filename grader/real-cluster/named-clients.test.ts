@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setImmediate as settled } from 'node:timers/promises';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import type { Reply } from './api.ts';
 import { ManualClient } from './client.test-helper.ts';
 import { NamedClients, type NamedWrite } from './named-clients.ts';

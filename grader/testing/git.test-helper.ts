@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 
 /** Returns the files that `git add -A` leaves out, if the user's global gitignore has these patterns. */
 export function lostInClone(folder: string, ignored: readonly string[]): readonly string[] {

@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { execa, execaSync } from 'execa';
 import { vi } from 'vitest';
 import { launch } from '../../.ci/tools/puppeteer.ts';
-import { temporaryFolder } from '../grade/process/cleanup.ts';
+import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 
 /** A step can take this long on a busy machine, in milliseconds. */
 export const STEP_MS = 240_000;

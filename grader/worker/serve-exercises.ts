@@ -8,7 +8,7 @@ import { judgeExercise } from '../formal/exercises/judge.ts';
 import { loadParser } from '../formal/tla/parser-files.ts';
 import type { WorkerMessage } from '../grade/jobs.ts';
 import type { ExerciseRequest, JudgeStart } from '../grade/module-judge.ts';
-import { FrameReader, frameOf, READY, writeFrame } from '../grade/process/frames.ts';
+import { FrameReader, frameOf, READY, writeFrame } from '../sandbox/process/frames.ts';
 import { describeExercise } from './describe-exercise.ts';
 
 /** The file descriptor of the pipe for reports. */

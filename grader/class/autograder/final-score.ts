@@ -6,10 +6,10 @@
  */
 import { sum } from '../../base/sum.ts';
 import { counted } from '../../base/text/words.ts';
+import type { FinalScore } from '../../grade/formats/test-result.ts';
 import { gradeAll, type LabGrade } from '../../run/points.ts';
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
-import type { FinalScore } from '../formats/test-result.ts';
 import { type LabAccount, totalOf } from '../gradebook/account.ts';
 import { isDoubt } from '../gradebook/doubt.ts';
 import { BEFORE_PENALTY, outcomeText } from '../gradebook/final-grade.ts';

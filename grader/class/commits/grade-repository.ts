@@ -1,8 +1,8 @@
 /** Grades the commits of a repository that can count, and decides when the grades of an earlier grading still hold. */
 
+import { unplayable } from '../../grade/formats/test-result.ts';
 import type { Grade } from '../../run/points.ts';
 import type { ResultsDirectory } from '../directory.ts';
-import { unplayable } from '../formats/test-result.ts';
 import { afterPenalty, percentKept } from '../gradebook/late/late-policy.ts';
 import { UNTOUCHED } from '../intake/find-raft.ts';
 import { type OpeningOptions, type OpenSubmission, TOO_MUCH } from '../intake/open-submission.ts';

@@ -4,6 +4,9 @@
  */
 
 import { plainly } from '../../base/text/visible.ts';
+import { AUDIENCES, type Audience } from '../../grade/formats/audience.ts';
+import { redactFor } from '../../grade/formats/redact.ts';
+import { hasReplay, loadingErrorTexts, unplayable } from '../../grade/formats/test-result.ts';
 import { describedRun } from '../../grade/jobs.ts';
 import type { Grade, LabGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
@@ -17,9 +20,6 @@ import {
   unpainted,
 } from '../../run/report/terminal.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
-import { AUDIENCES, type Audience } from '../formats/audience.ts';
-import { redactFor } from '../formats/redact.ts';
-import { hasReplay, loadingErrorTexts, unplayable } from '../formats/test-result.ts';
 import { failuresPage, WHERE_TO_REPLAY } from '../report/failures-page.tsx';
 import { updateFinishedReport } from '../upgrade/reports.ts';
 import type { StoredReports } from './stored-reports.ts';

@@ -6,11 +6,11 @@
  */
 import * as v from 'valibot';
 import { type FileContent, readJson } from '../../base/saved-json.ts';
+import type { Audience } from '../../grade/formats/audience.ts';
 import type { ReportedParts } from '../../grade/jobs.ts';
 import { fieldsOf, type MessageSchema, recordOf } from '../../grade/message-schemas.ts';
 import { REPORTED_PARTS } from '../../grade/report-schemas.ts';
 import { type RunResult, VERDICTS } from '../../run/verdict.ts';
-import type { Audience } from '../formats/audience.ts';
 
 export const REPORTS_FILE = 'reports.json';
 const REPORTS_VERSION = 1;

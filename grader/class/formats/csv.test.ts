@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { NASTY } from '../../grade/formats/samples.test-helper.ts';
 import { csv } from './csv.ts';
-import { NASTY } from './samples.test-helper.ts';
 
 /** Parses CSV by RFC 4180. */
 function readCsv(text: string): string[][] {

@@ -1,5 +1,5 @@
 /** Writes tables as CSV that is safe to open in a spreadsheet. */
-import { withoutEscapes } from './text.ts';
+import { withoutEscapes } from '../../grade/formats/text.ts';
 
 /** `verbatim` is a text of the staff that a platform imports again, so it must not change. */
 export type CsvCell = string | number | { readonly verbatim: string };

@@ -3,10 +3,10 @@
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import { isRecord } from '../../base/objects.ts';
 import { type FileContent, JsonError, readJson } from '../../base/saved-json.ts';
+import { type Results, ResultsError } from '../../grade/formats/results.ts';
 import schema from '../../run/report/results.schema.json' with { type: 'json' };
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { type OldResults, oldResultsSchema, upgradeResults } from '../upgrade/results.ts';
-import { type Results, ResultsError } from './results.ts';
 
 /**
  * Reads a file that `raft-lab grade --json` of any release wrote, and checks it against results.schema.json.

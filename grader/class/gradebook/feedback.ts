@@ -7,6 +7,9 @@
 
 import { plainly } from '../../base/text/visible.ts';
 import { counted } from '../../base/text/words.ts';
+import type { Audience } from '../../grade/formats/audience.ts';
+import { labOf } from '../../grade/formats/results.ts';
+import { loadingErrorTexts, unplayable } from '../../grade/formats/test-result.ts';
 import type { LabGrade } from '../../run/points.ts';
 import { lossLines } from '../../run/report/losses.ts';
 import {
@@ -20,9 +23,6 @@ import {
 import { ClassError } from '../class-error.ts';
 import type { ResultsDirectory } from '../directory.ts';
 import { noteLines, renderReports, seedLines } from '../feedback/render.ts';
-import type { Audience } from '../formats/audience.ts';
-import { labOf } from '../formats/results.ts';
-import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
 import type { Manifest } from '../manifest.ts';
 import {
   type Account,

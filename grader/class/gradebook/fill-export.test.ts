@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { sample } from '../../grade/formats/samples.test-helper.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
-import { sample } from '../formats/samples.test-helper.ts';
 import { NOTHING } from '../intake/open-submission.ts';
 import { classListOf } from '../lists/class-list.ts';
 import { readTable } from '../lists/table.ts';

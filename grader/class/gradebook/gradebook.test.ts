@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { LOSSES, sample } from '../../grade/formats/samples.test-helper.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
-import { LOSSES, sample } from '../formats/samples.test-helper.ts';
 import { NOTHING } from '../intake/open-submission.ts';
 import { readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';

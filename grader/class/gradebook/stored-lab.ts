@@ -2,6 +2,10 @@
 
 import { counted } from '../../base/text/words.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
+import type { Audience } from '../../grade/formats/audience.ts';
+import { redactFor } from '../../grade/formats/redact.ts';
+import { labOf } from '../../grade/formats/results.ts';
+import { unplayable } from '../../grade/formats/test-result.ts';
 import {
   beforeCap,
   capped,
@@ -12,10 +16,6 @@ import {
 } from '../../run/points.ts';
 import { type Loss, lossesOf } from '../../run/report/losses.ts';
 import type { StoredSubmission } from '../directory.ts';
-import type { Audience } from '../formats/audience.ts';
-import { redactFor } from '../formats/redact.ts';
-import { labOf } from '../formats/results.ts';
-import { unplayable } from '../formats/test-result.ts';
 import type { AccountStep, LabAccount } from './account.ts';
 import { fileOf, isMissing, type StudentWork } from './students.ts';
 

@@ -7,9 +7,9 @@
  */
 
 import { counted } from '../../base/text/words.ts';
+import { labOf } from '../../grade/formats/results.ts';
+import { loadingErrorTexts, unplayable } from '../../grade/formats/test-result.ts';
 import { lossLines } from '../../run/report/losses.ts';
-import { labOf } from '../formats/results.ts';
-import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
 import {
   type Account,
   commitIn,

@@ -17,11 +17,11 @@ import {
 import { dirname, join } from 'node:path';
 import type { Programs } from '../../grade/build.ts';
 import { readerOf } from '../../grade/bundle-task.ts';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import type { FileProvider, Reader } from '../../grade/reader-process.ts';
 import { type Lab, otherFilesOf, raftLabs } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { SandboxLevel } from '../../sandbox/launch/level.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { skippedNote, UNTOUCHED } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { type OpenedFiles, problemOf, unopened } from './open-files.ts';

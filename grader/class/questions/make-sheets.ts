@@ -2,12 +2,12 @@
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
 import type { Programs } from '../../grade/build.ts';
-import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { fitted } from '../../grade/questions/schema.ts';
 import type { QuestionLab, QuestionSheet, SheetOrder } from '../../grade/questions/sheet.ts';
 import { Session } from '../../grade/session.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { SandboxLevel } from '../../sandbox/launch/level.ts';
+import { WorkQueue } from '../../sandbox/process/work-queue.ts';
 import { type ResultsDirectory, submissionFolder } from '../directory.ts';
 import type { Examinee } from './examinees.ts';
 

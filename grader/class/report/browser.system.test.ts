@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
+import { sample, unloaded } from '../../grade/formats/samples.test-helper.ts';
 import {
   brokenRulesInLightAndDark,
   isInView,
@@ -11,7 +12,6 @@ import {
 } from '../../testing/browser.test-helper.ts';
 import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
-import { sample, unloaded } from '../formats/samples.test-helper.ts';
 import { newFolder, stored } from '../samples.test-helper.ts';
 import { manifest } from './report.test-helper.ts';
 import { reportHtml } from './report.tsx';

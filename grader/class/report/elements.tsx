@@ -1,7 +1,7 @@
 /** Small components that several parts of a class report use. */
 import { type ComponentChildren, toChildArray } from 'preact';
+import { wellFormed } from '../../grade/formats/text.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { wellFormed } from '../formats/text.ts';
 import { FAILURES_PAGE, nameOf } from './report-data.ts';
 
 /** The props of a part that needs only the submissions. */

@@ -6,10 +6,10 @@
  * because one bug often has several effects. Unwritten handlers do not count as failures.
  */
 
+import { unplayable } from '../../grade/formats/test-result.ts';
 import type { LabGrade } from '../../run/points.ts';
 import { isNotPlayed, type Verdict } from '../../run/verdict.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { unplayable } from '../formats/test-result.ts';
 
 /** One way in which a lab fails. */
 export interface FailureReason {

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
+import { sample } from '../../grade/formats/samples.test-helper.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { replayHint } from '../../run/report/replay-hint.ts';
 import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
 import { openBrowser } from '../../testing/chromium.test-helper.ts';
-import { sample } from '../formats/samples.test-helper.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import { failuresPage, WHERE_TO_REPLAY } from './failures-page.tsx';
 

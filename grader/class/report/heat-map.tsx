@@ -1,10 +1,10 @@
 /** The heat map of a class: the verdict of each submission in each scenario. */
 
 import { isSafetyRule } from '../../checkers/harmless.ts';
+import { shownVerdict } from '../../grade/formats/test-result.ts';
 import { keepsPoints, type ScenarioGrade } from '../../run/points.ts';
 import { isNotPlayed, type Verdict } from '../../run/verdict.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { shownVerdict } from '../formats/test-result.ts';
 import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
 import { renderPage } from './page.tsx';
 import { FAILURES_PAGE, labsOf } from './report-data.ts';

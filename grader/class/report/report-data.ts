@@ -1,13 +1,13 @@
 /** Facts about submissions that several parts of a class report use. */
 
+import { labOf } from '../../grade/formats/results.ts';
+import { loadingErrorOf, unplayable, unplayableLabs } from '../../grade/formats/test-result.ts';
+import { withoutEscapes } from '../../grade/formats/text.ts';
 import type { LabGrade } from '../../run/points.ts';
 import { concernsAboutCommits } from '../commits/remarks.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
-import { labOf } from '../formats/results.ts';
-import { loadingErrorOf, unplayable, unplayableLabs } from '../formats/test-result.ts';
-import { withoutEscapes } from '../formats/text.ts';
 import { findPerson, isSamePerson } from '../intake/people.ts';
 
 /** The page with all failures of a submission, in its folder. */

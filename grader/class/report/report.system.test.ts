@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
-import type { StoredSubmission } from '../directory.ts';
 import {
   NASTY,
   perfect,
   sample,
   unloaded,
   withUnjudgedLab,
-} from '../formats/samples.test-helper.ts';
+} from '../../grade/formats/samples.test-helper.ts';
+import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
+import type { StoredSubmission } from '../directory.ts';
 import { stored } from '../samples.test-helper.ts';
 import { failureGroups } from './failure-groups.ts';
 import { furtherMaps } from './heat-map.tsx';

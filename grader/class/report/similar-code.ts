@@ -1,6 +1,7 @@
 /** The findings of a class report about submissions with similar code. */
+
+import { unplayable } from '../../grade/formats/test-result.ts';
 import type { StoredCode, StoredSubmission } from '../directory.ts';
-import { unplayable } from '../formats/test-result.ts';
 import {
   copiesOfEarlier,
   FINGERPRINTS_MIN,

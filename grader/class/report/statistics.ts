@@ -1,9 +1,9 @@
 /** The figures of a class: points by lab, the spread of grades, and the hardest scenarios. */
 
 import { sum } from '../../base/sum.ts';
+import { labOf } from '../../grade/formats/results.ts';
 import { keepsPoints, type ScenarioGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { labOf } from '../formats/results.ts';
 import { labsOf, percentOf, shareInPercent } from './report-data.ts';
 
 /** Returns the points of each lab, and what the class earned. */

@@ -1,8 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { skipIfBasisFailed } from '../../run/basis.ts';
-import { failuresOf } from '../../run/report/failures.ts';
-import type { StoredSubmission } from '../directory.ts';
-import type { Results } from '../formats/results.ts';
+import type { Results } from '../../grade/formats/results.ts';
 import {
   interrupted,
   perfect,
@@ -10,8 +7,11 @@ import {
   unloaded,
   withStubs,
   withUnjudgedLab,
-} from '../formats/samples.test-helper.ts';
-import { unplayable } from '../formats/test-result.ts';
+} from '../../grade/formats/samples.test-helper.ts';
+import { unplayable } from '../../grade/formats/test-result.ts';
+import { skipIfBasisFailed } from '../../run/basis.ts';
+import { failuresOf } from '../../run/report/failures.ts';
+import type { StoredSubmission } from '../directory.ts';
 import { stored } from '../samples.test-helper.ts';
 import { failuresPage } from './failures-page.tsx';
 import { manifest } from './report.test-helper.ts';

@@ -1,11 +1,11 @@
 /** The tables of a class report with grades, points and hours. */
 
+import { AUDIENCES } from '../../grade/formats/audience.ts';
+import { labOf } from '../../grade/formats/results.ts';
 import { type LabGrade, lostByKind } from '../../run/points.ts';
 import { lossLines } from '../../run/report/losses.ts';
 import { describeCommit } from '../commits/history.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { AUDIENCES } from '../formats/audience.ts';
-import { labOf } from '../formats/results.ts';
 import type { ClassConcerns } from './attention.tsx';
 import {
   BarCell,

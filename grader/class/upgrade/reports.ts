@@ -2,10 +2,11 @@
  * Up to release 0.16.0, a results folder had no `reports.json`. Its reports are only in finished texts, such as
  * `student.txt`, and in `failures.html`. They keep their words, except those that a course file has made false.
  */
+
+import { AUDIENCES, type Audience } from '../../grade/formats/audience.ts';
 import type { Grade } from '../../run/points.ts';
 import { distinct, failuresOf } from '../../run/report/failures.ts';
 import type { StoredReports } from '../feedback/stored-reports.ts';
-import { AUDIENCES, type Audience } from '../formats/audience.ts';
 
 const NOTE_LABEL = 'Note: ';
 /** The heading of a report, as in `2A.3 many-elections: `. The group is the id of the scenario. */

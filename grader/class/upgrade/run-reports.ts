@@ -1,6 +1,7 @@
 /** Version 1 of `grade.json.reports` has the steps of a report as finished lines. Version 2 has blocks. */
+
+import type { RunReport } from '../../grade/formats/test-result.ts';
 import type { RunBlock } from '../../run/report/blocks.ts';
-import type { RunReport } from '../formats/test-result.ts';
 
 interface ReportWithLines extends Omit<RunReport, 'steps' | 'keySteps'> {
   readonly steps?: readonly string[];

@@ -2,7 +2,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { HttpError } from '../../real-cluster/http-error.ts';
+import { HttpError } from '../../base/http/http-error.ts';
 import type { RealCluster } from '../../real-cluster/real-cluster.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { answer, bodyOf, openStream, startPageServer } from '../servers/page-server.ts';

@@ -1,9 +1,9 @@
 /** Options that several commands have. */
 
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { AUDIENCES } from '../../class/formats/audience.ts';
-import { formatsOfOne } from '../../class/formats/index.ts';
 import { SKELETON_LANGUAGES } from '../../grade/course/course.ts';
+import { AUDIENCES } from '../../grade/formats/audience.ts';
+import { formatsOfOne } from '../../grade/formats/index.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
 import type { SeedChoice } from '../../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../../sandbox/launch/level.ts';

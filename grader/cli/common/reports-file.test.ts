@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { sentence } from '../../run/report/blocks.ts';
 import { plainText } from '../../run/report/plain-text.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { filesOfRelease } from '../../testing/releases/releases.test-helper.ts';
 import { readReports, reportsFileOf, reportsText } from './reports-file.ts';
 

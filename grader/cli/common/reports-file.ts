@@ -8,8 +8,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { readJson } from '../../base/saved-json.ts';
-import type { RunReport } from '../../class/formats/test-result.ts';
 import { upgradeRunReports } from '../../class/upgrade/run-reports.ts';
+import type { RunReport } from '../../grade/formats/test-result.ts';
 import { OutputFile } from '../../output/file.ts';
 
 const VERSION = 2;

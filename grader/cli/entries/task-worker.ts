@@ -1,6 +1,6 @@
 /**
  * The entry point of the processes among which `spec` and `mutants` share their work. The argument is the kind of task.
- * Such a process answers the tasks of its parent, see `grade/process/task-process.ts`.
+ * Such a process answers the tasks of its parent, see `sandbox/process/task-process.ts`.
  */
 import { setFlagsFromString } from 'node:v8';
 import type { TaskKind } from '../places.ts';

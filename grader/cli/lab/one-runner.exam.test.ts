@@ -1,9 +1,9 @@
 /** `lab` and `grade` give the same result for a run whose worker is lost. The limits are lower here, to save time. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type * as limits from '../../grade/process/limits.ts';
+import type * as limits from '../../sandbox/process/limits.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 
-const LIMITS = '../../grade/process/limits.ts';
+const LIMITS = '../../sandbox/process/limits.ts';
 
 /** Gives lower limits to the modules that are imported next. Test files share their modules, so the test undoes it. */
 function lowerLimits(runMs: number, processorMs: number): void {

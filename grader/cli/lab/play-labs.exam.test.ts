@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { mutants } from '../../mutants/mutants.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { outputOf, runOf } from './play-labs.test-helper.ts';
 

@@ -2,12 +2,12 @@
 
 import { url } from 'node:inspector';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import { defaultJobs } from '../../grade/process/capacity.ts';
 import { labsBefore } from '../../practice/round/results.ts';
 import { LabRound } from '../../practice/round/round.ts';
 import type { Workers } from '../../practice/round/runner.ts';
 import type { Lab } from '../../run/lab.ts';
 import { checkCompiler } from '../../sandbox/compile/compiler.ts';
+import { defaultJobs } from '../../sandbox/process/capacity.ts';
 import { announced, printBuildNotes } from '../common/building.ts';
 import { adviceToInit } from '../common/own-work.ts';
 import { withoutRules } from '../common/selection.ts';

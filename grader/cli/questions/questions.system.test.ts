@@ -2,9 +2,9 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { Session } from '../../grade/session.ts';
 import { undergraduateRaft } from '../../mutants/undergraduate.test-helper.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { contentOf } from '../../testing/releases/releases.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { inKit, RAFT_LAB } from '../places.ts';

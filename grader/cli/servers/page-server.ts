@@ -1,8 +1,8 @@
 /** An HTTP server for a page in the user's browser. It answers only this machine. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { isFromHere } from '../../real-cluster/from-here.ts';
-import { HttpError } from '../../real-cluster/http-error.ts';
+import { isFromHere } from '../../base/http/from-here.ts';
+import { HttpError } from '../../base/http/http-error.ts';
 import { UsageError } from '../command-line.ts';
 
 /** The longest text that a page can send, in characters. */

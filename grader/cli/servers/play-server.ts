@@ -5,7 +5,7 @@
 
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { allLabs } from '../../../labs/optional.ts';
-import { HttpError } from '../../real-cluster/http-error.ts';
+import { HttpError } from '../../base/http/http-error.ts';
 import { readSchedule, ScheduleError } from '../../run/search/file.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';

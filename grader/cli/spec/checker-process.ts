@@ -1,6 +1,7 @@
 /** The processes that check models. V8 ends one if its heap is full, and a new one then takes over. */
-import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
+
 import { InstallationError } from '../../run/installation-error.ts';
+import { TaskEnd, TaskProcess } from '../../sandbox/process/task-process.ts';
 import { taskWorkerArgs } from '../places.ts';
 
 /** Returns a child process that answers orders to check a model. */

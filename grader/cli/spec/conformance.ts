@@ -28,7 +28,7 @@ export function addConformance(program: CommandUnknownOpts): void {
     .addOption(folderOption())
     .addHelpText('after', '\nExample:\n  npx raft-lab spec conformance skeleton --model Conflicts')
     .action(async (folder, { model: models, states, folder: spec }) => {
-      const { TaskProcess } = await import('../../grade/process/task-process.ts');
+      const { TaskProcess } = await import('../../sandbox/process/task-process.ts');
       // Each model has its own core and memory.
       const all = await Promise.all(
         models.map(async (model) => {
@@ -51,7 +51,7 @@ export function addConformance(program: CommandUnknownOpts): void {
 
 /** Runs in a child process: compares a Raft on each model that the parent names. */
 export async function serveComparisons(): Promise<void> {
-  const { serveTasks } = await import('../../grade/process/task-process.ts');
+  const { serveTasks } = await import('../../sandbox/process/task-process.ts');
   serveTasks((task: ModelTask) => compareOn(task).catch(refusalOf));
 }
 

@@ -15,8 +15,8 @@ import {
   type ModelVerdict,
   type ProbeResult,
 } from '../../formal/tla/mistakes/trial.ts';
-import { serveTasks, type TaskProcess } from '../../grade/process/task-process.ts';
-import { WorkQueue } from '../../grade/process/work-queue.ts';
+import { serveTasks, type TaskProcess } from '../../sandbox/process/task-process.ts';
+import { WorkQueue } from '../../sandbox/process/work-queue.ts';
 import { checkerProcess, nullIfOutOfMemory } from './checker-process.ts';
 
 interface TrialOrder {

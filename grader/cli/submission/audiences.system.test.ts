@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
-import { AUDIENCES } from '../../class/formats/audience.ts';
-import { formatsOfOne } from '../../class/formats/index.ts';
-import { redactFor } from '../../class/formats/redact.ts';
-import { context } from '../../class/formats/samples.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { applyCourse } from '../../grade/course/apply.ts';
 import { parseCourse } from '../../grade/course/read.ts';
+import { AUDIENCES } from '../../grade/formats/audience.ts';
+import { formatsOfOne } from '../../grade/formats/index.ts';
+import { redactFor } from '../../grade/formats/redact.ts';
+import { context } from '../../grade/formats/samples.test-helper.ts';
 import { Session } from '../../grade/session.ts';
 import { fileOf } from '../../run/lab.ts';
 import { raftText, writeSubmission } from '../../sandbox/submissions.test-helper.ts';

@@ -11,7 +11,7 @@ import {
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { RAFT_LAB } from '../places.ts';
 

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { formatsOfOne } from '../../class/formats/index.ts';
+import { formatsOfOne } from '../../grade/formats/index.ts';
 import { Session } from '../../grade/session.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import { ROOT } from '../../sandbox/root.ts';

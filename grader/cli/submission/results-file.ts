@@ -4,9 +4,9 @@
  */
 import { basename, resolve } from 'node:path';
 import { plainly } from '../../base/text/visible.ts';
-import type { Audience } from '../../class/formats/audience.ts';
-import { redactFor } from '../../class/formats/redact.ts';
-import type { FinalScore, RunReport } from '../../class/formats/test-result.ts';
+import type { Audience } from '../../grade/formats/audience.ts';
+import { redactFor } from '../../grade/formats/redact.ts';
+import type { FinalScore, RunReport } from '../../grade/formats/test-result.ts';
 import { clearPlaceInUpload } from '../../output/aside.ts';
 import { OutputFile } from '../../output/file.ts';
 import { ignoreInTerm } from '../../output/term-files.ts';

@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { codeIn } from '../code.ts';
-import { temporaryFolder } from '../process/cleanup.ts';
 import {
   addressSpace,
   copyOfGoCache,

@@ -1,11 +1,11 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { buildTestRaft } from '../go/build.ts';
 import { STANDARD_PACKAGES } from '../go/rules.ts';
-import { temporaryFolder } from '../process/cleanup.ts';
 import {
   addressSpace,
   copyOfGoCache,

@@ -2,11 +2,11 @@
 import { cpSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import type { Printed } from '../../testing/run.test-helper.ts';
 import { buildTestRaft, checkGoCache } from '../go/build.ts';
 import { findGo } from '../go/toolchain.ts';
-import { temporaryFolder } from '../process/cleanup.ts';
 import { IN_GO } from './test-rafts.ts';
 
 export const ONE_RUN = ['--scenario', '2A.1', '--seeds', '1'];

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
-import { temporaryFolder } from '../process/cleanup.ts';
 import { ONE_RUN, raftLabOn, stackSize } from './machines.test-helper.ts';
 import { IN_TYPESCRIPT } from './test-rafts.ts';
 

@@ -8,12 +8,12 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 import type { SandboxLevel } from '../../sandbox/launch/level.ts';
 import { blameMachine, machineError } from '../../sandbox/launch/machine-fault.ts';
+import { scratchFolder } from '../../sandbox/process/cleanup.ts';
 import type { Programs } from '../build.ts';
 import { bundleIn, readerOf } from '../bundle-task.ts';
 import { buildTestRaft } from '../go/build.ts';
 import type { RunJob } from '../jobs.ts';
 import { Pool } from '../pool.ts';
-import { scratchFolder } from '../process/cleanup.ts';
 import { IN_TYPESCRIPT, inWasm } from './test-rafts.ts';
 
 export interface TrialOptions {

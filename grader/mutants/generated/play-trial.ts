@@ -10,7 +10,6 @@ import { judged, judgedById } from '../../formal/conformance/judged-scenario.ts'
 import type { Specification } from '../../formal/conformance/spec-query.ts';
 import { loadSpecification } from '../../formal/conformance/spec-source.ts';
 import { handlersOf, walk } from '../../formal/conformance/walk.ts';
-import { serveTasks } from '../../grade/process/task-process.ts';
 import { labWith, mainFilesOf } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { play } from '../../run/play.ts';
@@ -19,6 +18,7 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
 import { type LoadedRaft, load } from '../../sandbox/load/load.ts';
+import { serveTasks } from '../../sandbox/process/task-process.ts';
 import type { JobHandler } from '../../worker/job-handler.ts';
 import { LOADERS } from '../../worker/loaders.ts';
 import { UNWATCHED } from '../gradings.ts';

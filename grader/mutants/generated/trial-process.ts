@@ -2,11 +2,12 @@
  * A child process that plays one trial after the other. A trial is one test of a generated mutant (`trials.ts`). If a
  * mutant ends or blocks the process, a new one takes over.
  */
-import { defaultJobs } from '../../grade/process/capacity.ts';
-import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
-import { WorkQueue } from '../../grade/process/work-queue.ts';
+
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
 import { FOR_SHORT_LIVED_DATA } from '../../sandbox/launch/launch.ts';
+import { defaultJobs } from '../../sandbox/process/capacity.ts';
+import { TaskEnd, TaskProcess } from '../../sandbox/process/task-process.ts';
+import { WorkQueue } from '../../sandbox/process/work-queue.ts';
 import type { MutantTrial } from './trials.ts';
 
 export interface TrialRequest {

@@ -5,10 +5,10 @@
  * which scenarios are set aside nor which Raft the report names.
  */
 
-import { defaultJobs } from '../../grade/process/capacity.ts';
-import { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { PrivateScript } from '../../run/private-script.ts';
 import type { SandboxLevel } from '../../sandbox/launch/level.ts';
+import { defaultJobs } from '../../sandbox/process/capacity.ts';
+import { WorkQueue } from '../../sandbox/process/work-queue.ts';
 import { ScenarioWorker } from './scenario-worker.ts';
 import { UnusableFile } from './scenarios.ts';
 import type { TestSubject, TestSubjects } from './test-subjects.ts';

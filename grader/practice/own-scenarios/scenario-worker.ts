@@ -1,11 +1,11 @@
 /** A process that plays a student's scenarios, in the sandbox of a class's worker. It is replaced if it ends. */
 
 import * as v from 'valibot';
-import { BESIDE_HEAP_MB, MEMORY_MB, ProcessorTime } from '../../grade/process/limits.ts';
-import { cannotStart } from '../../grade/process/startup.ts';
-import { ABORTED, type ProcessEnd, WatchedProcess } from '../../grade/process/watched-process.ts';
 import { launch } from '../../sandbox/launch/launch.ts';
 import type { SandboxLevel } from '../../sandbox/launch/level.ts';
+import { BESIDE_HEAP_MB, MEMORY_MB, ProcessorTime } from '../../sandbox/process/limits.ts';
+import { cannotStart } from '../../sandbox/process/startup.ts';
+import { ABORTED, type ProcessEnd, WatchedProcess } from '../../sandbox/process/watched-process.ts';
 import { UnusableFile } from './scenarios.ts';
 import {
   LIST_SCENARIOS,

@@ -11,7 +11,6 @@ import * as library from '../../../labs/scenario-api.ts';
 import { isEndlessLoop } from '../../grade/jobs.ts';
 import { LIBRARY_NAME } from '../../grade/private/load.ts';
 import { PRIVATE_SCRIPT_NAME, thrownIn } from '../../grade/private/places.ts';
-import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { KitFault } from '../../run/installation-error.ts';
 import { play } from '../../run/play.ts';
 import { finalServers } from '../../run/report/final-servers.ts';
@@ -24,6 +23,7 @@ import { clone } from '../../sandbox/load/clone.ts';
 import { completeStack, lockDown } from '../../sandbox/load/compartment.ts';
 import { consoleWith } from '../../sandbox/load/console.ts';
 import { load } from '../../sandbox/load/load.ts';
+import { FrameReader, frameOf, READY, writeFrame } from '../../sandbox/process/frames.ts';
 import { RunHash } from '../../trace/hash.ts';
 import { scenariosIn, UnusableFile } from './scenarios.ts';
 import type {

@@ -1,9 +1,9 @@
 /** Gets the questions for a student's practice, for `lab --questions` and the lab page. */
 import { LabRuns } from '../../grade/lab-runs.ts';
-import { timeLimits } from '../../grade/process/limits.ts';
 import { questionsJob, sheetIn, sheetWithoutRun } from '../../grade/questions/job.ts';
 import type { QuestionLab, QuestionSheet } from '../../grade/questions/sheet.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { timeLimits } from '../../sandbox/process/limits.ts';
 import type { JobRunner } from '../round/runner.ts';
 
 /**

@@ -6,11 +6,11 @@ import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { codeIn } from '../../grade/code.ts';
-import { kill, scratchFolder, start } from '../../grade/process/cleanup.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { contractFolder } from '../../sandbox/compile/resolve.ts';
 import { isInside, realFolder } from '../../sandbox/files/paths.ts';
+import { kill, scratchFolder, start } from '../../sandbox/process/cleanup.ts';
 import { canChangeBehaviour, diagnosticsIn, shortMessage } from './diagnostics.ts';
 import { BUILT_INS, COMPILER_OPTIONS, GLOBALS } from './submission-types.ts';
 

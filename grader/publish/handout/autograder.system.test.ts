@@ -7,9 +7,9 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { labs } from '../../../labs/index.ts';
 import { scoreRulesOf } from '../../class/autograder/score-rules.ts';
-import { interrupted } from '../../class/formats/samples.test-helper.ts';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
 import { parseCourse } from '../../grade/course/read.ts';
+import { interrupted } from '../../grade/formats/samples.test-helper.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import {

@@ -5,9 +5,9 @@ import { hints } from '../../../labs/hints/index.ts';
 import { jointHints } from '../../../labs/hints/joint.ts';
 import { serviceHints } from '../../../labs/hints/service.ts';
 import { labs } from '../../../labs/index.ts';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { mistakesOf, placesOf } from '../../practice/round/hints.ts';
 import { inLanguage } from '../../run/in-language.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { withScenarioLinks } from './scenario-page.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import { posix } from 'node:path';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import type { FileMap } from '../../output/folder.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import { readFiles } from './files.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SPEC } from '../../formal/spec-folder.ts';
 import { readWeakenings } from '../../formal/tla/tlc/models.ts';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { counterexampleFor } from './weakenings.ts';
 
 const weakenings = await readWeakenings(SPEC);

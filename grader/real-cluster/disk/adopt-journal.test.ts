@@ -5,7 +5,7 @@ import { kv } from '../../../labs/kv.ts';
 import type { Request } from '../../../reference/service/packets.ts';
 import { execute, nothingApplied } from '../../../reference/service/sessions.ts';
 import type { Json, LogEntry } from '../../../skeleton/contract/index.ts';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { emptyDisk } from '../../trace/log.ts';
 import { adoptJournal } from './adopt-journal.ts';
 import { Journal } from './journal.ts';

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { emptyDisk } from '../../trace/log.ts';
 import { NamedClients } from '../named-clients.ts';
 import { type ClusterShape, DataFolderError, openDataFolder, serversIn } from './data-folder.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sample, unloaded } from '../../class/formats/samples.test-helper.ts';
+import { sample, unloaded } from '../../grade/formats/samples.test-helper.ts';
 import type { ScenarioGrade } from '../points.ts';
 import { resultWithoutRun } from '../verdict.ts';
 import { distinct, failuresOf } from './failures.ts';

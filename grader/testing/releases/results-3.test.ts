@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { HARMLESS } from '../../checkers/harmless.ts';
-import type { Audience } from '../../class/formats/audience.ts';
 import { readResults } from '../../class/formats/read-results.ts';
-import { redactFor } from '../../class/formats/redact.ts';
+import type { Audience } from '../../grade/formats/audience.ts';
+import { redactFor } from '../../grade/formats/redact.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { noteLines } from '../../run/report/stored-note.ts';
 import stored from './results-3.json' with { type: 'json' };

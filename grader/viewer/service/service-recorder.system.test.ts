@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
-import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import {
   appendedTwice,

@@ -1,6 +1,5 @@
 /** The main loop of a reader, the process that reads the files of one submission (see `reader-messages.ts`). */
 
-import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import {
   errorData,
   type ProvidedFile,
@@ -11,6 +10,7 @@ import {
 import { SubmissionError } from '../../run/submission-error.ts';
 import { checkCompiler } from '../../sandbox/compile/compiler.ts';
 import { MachineError } from '../../sandbox/launch/machine-fault.ts';
+import { FrameReader, frameOf, READY, writeFrame } from '../../sandbox/process/frames.ts';
 
 /** The file descriptor of the pipe for messages. */
 const MESSAGES = 3;

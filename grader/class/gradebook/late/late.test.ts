@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sample } from '../../../grade/formats/samples.test-helper.ts';
 import { ClassError } from '../../class-error.ts';
 import type { StoredSubmission } from '../../directory.ts';
-import { sample } from '../../formats/samples.test-helper.ts';
 import { stored } from '../../samples.test-helper.ts';
 import { accountsFor, POLICY } from '../accounts.test-helper.ts';
 import { Facts } from '../facts.ts';

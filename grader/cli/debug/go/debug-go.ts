@@ -11,7 +11,6 @@ import { delimiter, dirname, join } from 'node:path';
 import { plainly } from '../../../base/text/visible.ts';
 import { goLibrary } from '../../../grade/go/library.ts';
 import { findGo } from '../../../grade/go/toolchain.ts';
-import { temporaryFolder } from '../../../grade/process/cleanup.ts';
 import { writeKitFile } from '../../../output/file.ts';
 import { writeFiles } from '../../../output/folder.ts';
 import {
@@ -22,6 +21,7 @@ import {
 } from '../../../publish/handout/go-launch.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { shellWord } from '../../../run/report/replay-hint.ts';
+import { temporaryFolder } from '../../../sandbox/process/cleanup.ts';
 import type { ServiceRecording } from '../../../service/event.ts';
 import type { ServiceSubject } from '../../../service/subject.ts';
 import { quietly } from '../../../worker/console.ts';

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { context, interrupted, sample } from '../../../class/formats/samples.test-helper.ts';
+import { context, interrupted, sample } from '../../../grade/formats/samples.test-helper.ts';
 import { writeFiles } from '../../../output/folder.ts';
 import { ROOT } from '../../../sandbox/root.ts';
 import { raftText } from '../../../sandbox/submissions.test-helper.ts';

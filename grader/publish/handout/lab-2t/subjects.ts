@@ -1,9 +1,10 @@
 /** Makes the Rafts of lab 2T. Only a clone of the kit can do that, so no built program contains this file. */
-import { temporaryFolder } from '../../../grade/process/cleanup.ts';
+
 import { editedSubjects } from '../../../mutants/test-subjects.ts';
 import { writeFiles } from '../../../output/folder.ts';
 import type { TestSubjects } from '../../../practice/own-scenarios/test-subjects.ts';
 import { bundle } from '../../../sandbox/compile/bundle.ts';
+import { temporaryFolder } from '../../../sandbox/process/cleanup.ts';
 import { solutionFiles } from '../solutions/solution.ts';
 
 export async function makeSubjects(): Promise<TestSubjects> {

@@ -7,9 +7,8 @@
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Weakening } from '../../../formal/tla/tlc/models.ts';
-import { temporaryFolder } from '../../../grade/process/cleanup.ts';
-import { sourceHash } from '../../../grade/source-hash.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
+import { temporaryFolder } from '../../../sandbox/process/cleanup.ts';
 import { packed } from '../../../viewer/bundles/viewer-files.ts';
 import { flightOfMutant, type MutantRun, runsOf } from '../chapters/runs.ts';
 import { flightOfCounterexample, type RecordedCounterexample } from '../counterexample.ts';
@@ -19,6 +18,7 @@ import { writeRecording } from '../recordings.ts';
 import { counterexampleFor } from '../weakenings.ts';
 import type { Findings } from './awaited.tsx';
 import { type LinkedRun, mutantFinding, weakeningFinding } from './findings.tsx';
+import { sourceHash } from './source-hash.ts';
 
 /** The sources that decide how a mutant fails. `mutants.json` orders the scenarios that are tried. */
 const ENGINE = [

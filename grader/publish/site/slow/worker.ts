@@ -1,5 +1,5 @@
 /** The program of a process that does one task of a site after the other. It loads only the code that its tasks need. */
-import { serveTasks } from '../../../grade/process/task-process.ts';
+import { serveTasks } from '../../../sandbox/process/task-process.ts';
 import { mutantsIn, weakeningsIn } from '../plan.ts';
 import { addWhole } from '../whole-files.ts';
 import type { Findings } from './awaited.tsx';

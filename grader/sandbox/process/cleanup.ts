@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { InstallationError } from '../../run/installation-error.ts';
-import type { Launch } from '../../sandbox/launch/launch.ts';
+import type { Launch } from '../launch/launch.ts';
 
 /**
  * The script of the shell. It keeps a list of process groups: the line `+ 12` adds one, and `- 12` removes it. When the

@@ -10,7 +10,7 @@ import {
   type ProgramEnd,
   REINSTALL,
 } from '../../run/installation-error.ts';
-import { startDenied } from '../../sandbox/launch/user-limits.ts';
+import { startDenied } from '../launch/user-limits.ts';
 
 /** The number of characters that are kept. Node quotes the line of an error, which is long in a minified file. */
 const HELD_MAX = 100_000;

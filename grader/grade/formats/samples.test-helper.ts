@@ -1,5 +1,6 @@
 /** Sample results with a scenario of each status, and schemas for documents. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
+import { readResults } from '../../class/formats/read-results.ts';
 import type { Lab } from '../../run/lab.ts';
 import {
   capped,
@@ -15,7 +16,6 @@ import type { Scenario } from '../../run/scenario.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { problemAt } from '../../run/submission-error.ts';
 import { NOT_PLAYED, type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
-import { readResults } from './read-results.ts';
 import type { Results } from './results.ts';
 import type { FormatContext } from './test-result.ts';
 

@@ -1,5 +1,5 @@
 /** Runs another program to its end, such as a compiler, under limits for it and its children. */
-import type { Launch } from '../../sandbox/launch/launch.ts';
+import type { Launch } from '../launch/launch.ts';
 import { kill, start } from './cleanup.ts';
 import { usageOf } from './usage.ts';
 import { IDLE_SHARE, LOOK_MS } from './watched-process.ts';

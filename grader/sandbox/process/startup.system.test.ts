@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadChoice } from '../../cli/cluster/load-choice.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import { buildPrograms, type Programs } from '../../grade/build.ts';
+import { bundleIn, readerOf } from '../../grade/bundle-task.ts';
+import { playTrial } from '../../grade/machine/trial.ts';
 import { runStudentTests } from '../../practice/own-scenarios/run-tests.ts';
 import { RealCluster } from '../../real-cluster/real-cluster.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import { raftText, writeSubmission } from '../../sandbox/submissions.test-helper.ts';
-import { buildPrograms, type Programs } from '../build.ts';
-import { bundleIn, readerOf } from '../bundle-task.ts';
-import { playTrial } from '../machine/trial.ts';
+import { raftText, writeSubmission } from '../submissions.test-helper.ts';
 import { temporaryFolder } from './cleanup.ts';
 
 let programs: Programs;
@@ -101,7 +101,7 @@ it.runIf(process.platform !== 'win32').each(COMPILERS)(
     chmodSync(compiler, mode);
     vi.stubEnv('ESBUILD_BINARY_PATH', compiler);
     vi.resetModules();
-    const fresh = await import('../../sandbox/compile/bundle.ts');
+    const fresh = await import('../compile/bundle.ts');
     expect(await refusalOf(fresh.bundle('skeleton'))).toContain(reason);
   },
 );

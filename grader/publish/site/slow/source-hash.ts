@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { extname, join, sep } from 'node:path';
-import { listFolder } from '../sandbox/files/list-folder.ts';
-import { ROOT } from '../sandbox/root.ts';
+import { listFolder } from '../../../sandbox/files/list-folder.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 
 const SOURCE = /\.(m?[jt]s|json|tla|cfg)$/;
 const TEST = /[.]test[.]ts$|test-helper/;

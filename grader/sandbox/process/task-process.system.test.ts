@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import { buildFile } from '../build.ts';
+import { buildFile } from '../../grade/build.ts';
 import { TaskProcess, type TaskProgram } from './task-process.ts';
 import type { SampleTask } from './task-program.test-helper.ts';
 
-const { path } = await buildFile('grader/grade/process/task-program.test-helper.ts');
+const { path } = await buildFile('grader/sandbox/process/task-program.test-helper.ts');
 const opened: TaskProcess<SampleTask, number>[] = [];
 
 function open(options: Partial<TaskProgram> = {}): TaskProcess<SampleTask, number> {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { readResults } from '../../class/formats/read-results.ts';
 import { gradeAll, gradeLab, gradeScenario, keepsPoints, worth } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { NOT_PLAYED, type RunResult, resultWithoutRun } from '../../run/verdict.ts';
 import { formatsOfOne } from './index.ts';
-import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
 import { context } from './samples.test-helper.ts';

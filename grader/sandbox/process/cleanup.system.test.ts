@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { expect, it, vi } from 'vitest';
-import { buildFile } from '../build.ts';
+import { buildFile } from '../../grade/build.ts';
 
 /**
  * Starts a grader with a folder and a process that never ends, and returns the folder. The process keeps the standard
  * output of the grader open.
  */
 async function startGrader(end: string): Promise<{ grader: ChildProcess; folder: string }> {
-  const { path } = await buildFile('grader/grade/process/cleanup.ts');
+  const { path } = await buildFile('grader/sandbox/process/cleanup.ts');
   const script = `
     import { start, temporaryFolder } from ${JSON.stringify(path)};
     const folder = temporaryFolder();

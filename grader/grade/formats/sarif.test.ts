@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { readResults } from '../../class/formats/read-results.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import type { SubmissionError } from '../../run/submission-error.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import { compileError } from '../../sandbox/compile/checked.ts';
-import { readResults } from './read-results.ts';
 import type { Results } from './results.ts';
 import { complaints, context, fields, perfect, sample } from './samples.test-helper.ts';
 import { sarif } from './sarif.ts';

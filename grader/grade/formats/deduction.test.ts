@@ -1,11 +1,11 @@
 /** The deduction for habits, in each format. */
 import { expect, it } from 'vitest';
+import { readResults } from '../../class/formats/read-results.ts';
 import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { formatsOfOne } from './index.ts';
-import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
 import { context } from './samples.test-helper.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readResults } from './read-results.ts';
+import { readResults } from '../../class/formats/read-results.ts';
 import { sample } from './samples.test-helper.ts';
 
 describe('results are refused', () => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { readResults } from '../../class/formats/read-results.ts';
 import type { ScenarioGrade, ShownScenarioGrade } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from './audience.ts';
 import { gradescope } from './gradescope.ts';
 import { formatsOfOne } from './index.ts';
-import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
 import { context, sample, unloaded } from './samples.test-helper.ts';
