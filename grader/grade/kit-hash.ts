@@ -34,6 +34,7 @@ export const UNHASHED = [
   'grader/base/text/similar-words.ts',
   'grader/base/text/visible.ts',
   'grader/base/text/words.ts',
+  'grader/grade/formats/',
   'grader/class/formats/',
   'grader/service/report/',
   'grader/viewer/',
@@ -56,6 +57,8 @@ export const UNHASHED = [
   'grader/run/search/simplify.ts',
   'grader/run/search/state-space.ts',
   'grader/run/search/worlds.ts',
+  'grader/worker/practice-console.ts',
+  'grader/worker/stopwatch.ts',
   'grader/worker/reproduce/',
   'grader/grade/questions/',
   'grader/worker/reader/trace-files.ts',
@@ -68,8 +71,8 @@ export const UNHASHED = [
   'grader/grade/judge-source.ts',
   'grader/grade/go/cache.ts',
   'grader/grade/machine/',
-  'grader/grade/process/capacity.ts',
-  'grader/grade/process/startup.ts',
+  'grader/sandbox/process/capacity.ts',
+  'grader/sandbox/process/startup.ts',
   'grader/run/installation-error.ts',
   'grader/sandbox/compile/compiler.ts',
   'grader/sandbox/launch/machine-fault.ts',
@@ -112,19 +115,19 @@ function sha256(text: string): string {
  * Collects the code that decides a grade.
  *
  * @param folder - The root of the kit's sources.
- * @param kept - The folder of a build of these sources. The bundle is kept there, because making it takes a second.
+ * @param build - The folder of a build of these sources. The bundle is cached there, because making it takes a second.
  */
-export async function gradingCode(folder: string, kept?: string): Promise<GradingCode> {
+export async function gradingCode(folder: string, build?: string): Promise<GradingCode> {
   const root = realpathSync.native(folder);
   const code =
-    kept === undefined ? await bundleGradingCode(root) : await bundleWithCache(root, kept);
+    build === undefined ? await bundleGradingCode(root) : await bundleWithCache(root, build);
   return { ...code, skeleton: skeletonChecksums(join(root, 'skeleton')) };
 }
 
 type BundledCode = Omit<GradingCode, 'skeleton'>;
 
-async function bundleWithCache(root: string, kept: string): Promise<BundledCode> {
-  const file = join(kept, 'grading-code.json');
+async function bundleWithCache(root: string, build: string): Promise<BundledCode> {
+  const file = join(build, 'grading-code.json');
   try {
     return JSON.parse(await readFile(file, 'utf8'));
   } catch {

@@ -4,7 +4,10 @@
  */
 
 import { plainly } from '../../base/text/visible.ts';
-import { asDescribed, reportedParts } from '../../grade/jobs.ts';
+import { AUDIENCES, type Audience } from '../../grade/formats/audience.ts';
+import { redactFor } from '../../grade/formats/redact.ts';
+import { hasReplay, loadingErrorTexts, unplayable } from '../../grade/formats/test-result.ts';
+import { describedRun } from '../../grade/jobs.ts';
 import type { Grade, LabGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { distinct, type Failure, failuresOf } from '../../run/report/failures.ts';
@@ -17,9 +20,6 @@ import {
   unpainted,
 } from '../../run/report/terminal.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
-import { AUDIENCES, type Audience } from '../formats/audience.ts';
-import { redactFor } from '../formats/redact.ts';
-import { hasReplay, loadingErrorTexts, unplayable } from '../formats/test-result.ts';
 import { failuresPage, WHERE_TO_REPLAY } from '../report/failures-page.tsx';
 import { updateFinishedReport } from '../upgrade/reports.ts';
 import type { StoredReports } from './stored-reports.ts';
@@ -147,7 +147,7 @@ export function detailsFor(
   const details = { scenario, run: result, about, replay: replayFor(audience, facts, failure) };
   const replayed = runs.find((run) => run.scenario === scenario.id && run.seed === result.seed);
   if (replayed === undefined) return details;
-  return { ...details, run: asDescribed(result, replayed), ...reportedParts(replayed) };
+  return { ...details, ...describedRun(result, replayed) };
 }
 
 /**
