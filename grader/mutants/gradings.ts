@@ -231,8 +231,10 @@ interface ScenarioRuns extends PlayableScenario {
 function countFailingSeeds(part: ScenarioRuns, first: number): number {
   const { scenario, playSeed, base, seeds, ignoresCrashes } = part;
   if (scenario.search !== undefined) return Number.POSITIVE_INFINITY;
+  // A long scenario can have a single seed. It finds a bug firmly only if the next seeds all fail, too.
+  const end = base + (seeds ?? Math.max(scenario.seeds, SEEDS_MIN));
   let failed = 1;
-  for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {
+  for (let seed = first + 1; seed < end; seed += 1) {
     if (failed === SEEDS_MIN) break;
     if (isFailure(playSeed(seed), ignoresCrashes)) failed += 1;
   }

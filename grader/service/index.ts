@@ -22,5 +22,5 @@ export {
 export type { LinkState } from './schedule.ts';
 export { readEveryKey } from './search/ending.ts';
 export { serviceSearchOf } from './search/graded.ts';
-export { AWKWARD_KEYS, AWKWARD_VALUES, Operations } from './search/operations.ts';
+export { Operations } from './search/operations.ts';
 export type { ServiceFeature } from './search/profile.ts';

@@ -5,19 +5,14 @@ import { showValue } from '../../grader/index.ts';
 import type { Json } from '../../skeleton/contract/index.ts';
 import { aLeader, allAgree, cluster, oneAmongPuppets } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { LIKE_PAYLOADS, MEDIUM_TEXT } from '../shared/extremes.ts';
 import { heartbeatsAreRegular } from '../shared/raft/rules.ts';
 import { amongPuppets, expectWhileSending, OFTEN } from '../stage.ts';
 import { commandsAreData, loadDeposesNobody } from './rules.ts';
 
 /** The command with this number. Some look like the content of an entry, some are equal, and some are long. */
 function commandOf(number: number): Json {
-  const odd: readonly Json[] = [
-    { kind: 'config', servers: ['nobody'] },
-    { kind: 'noop' },
-    'again',
-    'again',
-    'long'.repeat(5_000),
-  ];
+  const odd: readonly Json[] = [...LIKE_PAYLOADS, 'again', 'again', MEDIUM_TEXT];
   return odd[number % 50] ?? number;
 }
 

@@ -1,6 +1,7 @@
 /**
  * Progress in clusters of all sizes: idle clusters, clusters that are split in half, and clusters that lose messages.
  */
+
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import {
@@ -14,6 +15,7 @@ import {
   without,
 } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { MANY } from '../shared/extremes.ts';
 import { comes, isAppend } from '../stage.ts';
 import { mustNotApply } from './agreement.ts';
 import { fastCluster } from './costs.ts';
@@ -86,7 +88,7 @@ export const progress = scenarios(defaults, {
     title: 'A server commits alone in a cluster of one, but not in a cluster of two',
     story: `In a cluster of one, a leader that commits only after an acknowledgement waits forever, because nobody
       replies. In a cluster of two, both servers must have an entry. While one of them is partitioned, nothing is
-      committed.`,
+      committed. The single server also gets 1,030 more commands.`,
     kind: 'safety',
     seeds: 6,
     setup: (random, seed) => cluster(1 + (seed % 2))(random),
@@ -94,6 +96,12 @@ export const progress = scenarios(defaults, {
       for (const command of ['a', 'b', 'c']) world.agree(command);
       if (world.servers.length === 1) {
         mustRest(world, 1_000);
+        const leader = aLeader(world);
+        for (let number = 1; number <= MANY; number += 1) {
+          world.propose(leader, number);
+          world.run(10);
+        }
+        allAgree(world);
       } else {
         const leader = aLeader(world);
         for (const other of without(world, leader)) world.network.isolate(other);

@@ -5,8 +5,10 @@
  * The grader remembers what each server has applied, even across restarts. So it notices an entry that is lost and
  * replaced even if all servers were down in between.
  */
+
 import { aLeader, allAgree, anyCluster, cluster, hasApplied, take, without } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { mustCatchUpWithExtremes } from '../shared/raft/extreme-commands.ts';
 import { allHaveApplied, crashAll, powerCycle, restart, restartAll, upServers } from './stage.ts';
 
 function ordersOf<T>(items: readonly T[]): T[][] {
@@ -15,19 +17,6 @@ function ordersOf<T>(items: readonly T[]): T[][] {
     ordersOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]),
   );
 }
-
-/** Commands that are lost or changed if a server does not store them as JSON. */
-const ODD_COMMANDS = [
-  { nested: { list: [1, [2, [3, []]]], none: null } },
-  { '': 'an empty key', '10': 1, '9': 2, b: [] },
-  ['ä', '\u2028', '"\\', '💾', ''],
-  0.1 + 0.2,
-  -1e-7,
-  Number.MAX_SAFE_INTEGER,
-  false,
-  null,
-  '2026-01-01T00:00:00.000Z',
-] as const;
 
 const defaults: ScenarioDefaults = {
   kind: 'safety',
@@ -184,20 +173,17 @@ export const agreement = scenarios(defaults, {
   '2C.7': {
     name: 'odd-commands',
     title: 'Commands survive a restart unchanged, whatever JSON they contain',
-    story: `A command can be any JSON: nested, empty, or with unusual keys. A server that stores its log in a text
-      format of its own may not read back exactly what it wrote. Its state machine then diverges from the others.`,
+    story: `A command can be any JSON: nested, empty, long, or with unusual keys. A follower misses such commands, and
+      catches up. Then all servers restart, twice. A server that stores its log in a text format of its own may not read
+      back exactly what it wrote. Its state machine then diverges from the others.`,
     points: 2,
     seeds: 3,
-    setup: anyCluster(2, 3),
     play(world) {
       const { servers, random } = world;
-      for (const command of random.shuffle(ODD_COMMANDS)) {
-        world.agree(command);
-        if (random.chance(0.4)) {
-          crashAll(world);
-          restartAll(world, random.shuffle(servers));
-        }
-      }
+      mustCatchUpWithExtremes(world);
+      crashAll(world);
+      restartAll(world, random.shuffle(servers));
+      world.agree('after the first restart');
       crashAll(world);
       restartAll(world);
       world.expect('all servers are up', () => upServers(world).length === servers.length);

@@ -1,9 +1,11 @@
 /** The data of a snapshot is any JSON value, and a server must not look into it. */
-import { type StateMachine, snapshotIndex, type World } from '../../grader/index.ts';
+
+import { type StateMachine, showValue, snapshotIndex, type World } from '../../grader/index.ts';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import { aLeader, cluster, without } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { LONG_TEXT } from '../shared/raft/large.ts';
+import { JSON_KINDS, LONG_TEXT, SHORT_STRINGS, WIDE_TEXT } from '../shared/extremes.ts';
+import { mustCatchUpWithExtremes } from '../shared/raft/extreme-commands.ts';
 import { ALL_HEARD, comes, DEADLINE, OFTEN } from '../stage.ts';
 
 /** A service whose state is its last command. */
@@ -12,25 +14,12 @@ const register: StateMachine = {
   apply: (_state, command) => ({ state: command, result: null }),
 };
 
-/** The states of the service, each with its name for a report. */
-const STATES: readonly (readonly [name: string, data: Json])[] = [
-  ['the number 0', 0],
-  ['an empty string', ''],
-  ['null', null],
-  ['false', false],
-  ['an empty array', []],
-  ['an empty object', {}],
-  ['a long string', LONG_TEXT],
-];
+/** The states of the service. One list has all short strings, because a round for each would take too long. */
+const STATES: readonly Json[] = [...JSON_KINDS, '', 'null', SHORT_STRINGS, WIDE_TEXT, LONG_TEXT];
 
 /** Goal: a server has applied this index, and its state machine has this data. */
-function mustHaveState(
-  world: World,
-  server: ServerId,
-  index: number,
-  [name, data]: (typeof STATES)[number],
-): void {
-  const what = `${server} restores the snapshot up to index ${index}, whose data is ${name}`;
+function mustHaveState(world: World, server: ServerId, index: number, data: Json): void {
+  const what = `${server} restores the snapshot up to index ${index}, whose data is ${showValue(data)}`;
   const hasData = (): boolean => JSON.stringify(world.service(server)) === JSON.stringify(data);
   world.expect(what, () => world.state(server).lastApplied >= index);
   if (comes(world, DEADLINE, hasData, OFTEN)) return;
@@ -51,20 +40,20 @@ export const snapshotData = scenarios(defaults, {
   '2D.53': {
     name: 'any-data',
     title: 'A server takes, sends, installs and restores a snapshot, whatever its data is',
-    story: `The state of this service is its last command: each empty value of JSON, such as 0 or an empty
-      string, and then a string of 68,000 characters. Each time, a follower is down while the others take a snapshot. It
-      gets that snapshot, and restarts from it. A server that takes empty data for a missing snapshot keeps an old
-      state. A leader that limits the size of its messages never sends the last snapshot.`,
+    story: `The state of this service is its last command: each kind of JSON value, such as 0 or an empty string, and
+      then strings of up to 68,000 characters. Each time, a follower is down while the others take a snapshot. It gets
+      that snapshot, and restarts from it. A server that takes empty data for a missing snapshot keeps an old state. A
+      leader that limits the size of its messages never sends the last snapshot. At last, a follower misses long and
+      short commands after the snapshot, and catches up.`,
     play(world) {
-      for (const state of STATES) {
-        const [name, data] = state;
+      for (const data of STATES) {
         const behind = world.random.pick(without(world, aLeader(world)));
         world.crash(behind);
         const index = world.agree(data);
         for (const server of without(world, behind)) {
           world.takeSnapshot(server, index);
           world.expect(
-            `${server} takes a snapshot whose data is ${name}`,
+            `${server} takes a snapshot whose data is ${showValue(data)}`,
             () => snapshotIndex(world.state(server)) >= index,
           );
         }
@@ -72,9 +61,10 @@ export const snapshotData = scenarios(defaults, {
         // The first start needs the leader's snapshot, and the second has it on the disk.
         for (let starts = 1; starts <= 2; starts += 1) {
           world.restart(behind);
-          mustHaveState(world, behind, index, state);
+          mustHaveState(world, behind, index, data);
         }
       }
+      mustCatchUpWithExtremes(world);
     },
   },
 });

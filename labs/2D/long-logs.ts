@@ -1,8 +1,10 @@
 /** Logs that have many entries after their snapshot. */
+
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { aLeader, aLeaderAmong, cluster, replaceLeader, without } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { LARGE_TERM, MANY } from '../shared/extremes.ts';
 import {
   CONFLICTS,
   countRejections,
@@ -13,7 +15,7 @@ import { fastBackup } from '../shared/raft/rules.ts';
 import { journal } from '../shared/store/journal.ts';
 import { amongPuppets, applies } from '../stage.ts';
 import { suffixStays } from './rules.ts';
-import { allServicesAgree, mustHaveJournalOf, oneWithService } from './stage.ts';
+import { allServicesAgree, mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
 /** Restarts the leader, and returns the leader of a newer term. */
 function nextLeader(world: World, among = world.servers): ServerId {
@@ -34,12 +36,13 @@ const defaults: ScenarioDefaults = {
 export const longLogs = scenarios(defaults, {
   '2D.49': {
     name: 'long-suffix-stays',
-    title: 'A server keeps all entries after a snapshot, even if there are hundreds',
-    story: `The follower has acknowledged three hundred entries. It takes a snapshot of the first two, and then gets a
+    title: 'A server keeps all entries after a snapshot, even if there are a thousand',
+    story: `The follower has acknowledged 1,030 entries. It takes a snapshot of the first two, and then gets a
       snapshot of the first four. Some servers copy the rest of the log with the same function that batches entries for
-      a request. They keep only one batch, and lose entries that may be committed.`,
+      a request. They keep only one batch, and lose entries that may be committed. At last, it takes a snapshot of all
+      entries, gets one with 1,030 more, and restarts after each.`,
     play: amongPuppets((world, server, leader) => {
-      const { lastIndex } = leader.lead({ term: world.random.int(1, 12), entries: 300 });
+      const { lastIndex } = leader.lead({ term: LARGE_TERM, entries: MANY });
       applies(server, leader, { prevLogIndex: 0, count: lastIndex, leaderCommit: 2 });
       world.takeSnapshot(server.id, 2);
       leader.installSnapshot(leader.snapshotAt(4));
@@ -47,6 +50,15 @@ export const longLogs = scenarios(defaults, {
         const seen = `${server.id} had acknowledged entries up to index ${lastIndex}; after two snapshots its log ends at ${server.lastIndex}`;
         world.wrong(suffixStays, seen);
       }
+      mustHaveJournalOf(server, leader);
+
+      world.takeSnapshot(server.id, lastIndex);
+      world.restart(server.id);
+      leader.addEntries(MANY);
+      const snapshot = leader.snapshotAt(leader.lastIndex);
+      leader.installSnapshot(snapshot);
+      mustHaveInstalled(server, snapshot);
+      world.restart(server.id);
       mustHaveJournalOf(server, leader);
     }),
   },

@@ -3,7 +3,7 @@ import type { ServerId } from '../../skeleton/contract/index.ts';
 import { inTurns, take } from '../clusters.ts';
 import type { Puppet } from '../puppet.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { MANY_ENTRIES } from '../shared/raft/large.ts';
+import { MANY } from '../shared/extremes.ts';
 import { amongPuppets, applies, type RealServer } from '../stage.ts';
 import { mustCountBy } from './snapshot-table.ts';
 import { config, oneInClusterOf, withService } from './stage.ts';
@@ -63,7 +63,7 @@ const HISTORIES: readonly ConfigurationHistory[] = [
   // After a restart, no entry is known to be committed, and a simple Raft looks up the configuration for each of them.
   // So the longest log has no restart.
   ...[
-    { commands: MANY_ENTRIES, restarts: false },
+    { commands: MANY, restarts: false },
     { commands: 300, restarts: false },
     { commands: 300, restarts: true },
   ].map(({ commands, restarts }) => ({

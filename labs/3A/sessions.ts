@@ -1,5 +1,7 @@
 /** Lab 3A: sessions execute each operation at most once. */
+
 import { Operations } from '../../grader/service/index.ts';
+import { EXTREME_PUTS, MANY_KEYS, SOME_KEYS } from '../shared/service/extreme-data.ts';
 import {
   type ServiceDefaults,
   serviceCluster,
@@ -119,19 +121,31 @@ export const sessions = serviceScenarios(defaults, {
   },
   '3A.13': {
     name: 'long-session',
-    title: 'A session lasts for hundreds of operations, and through a long silence',
-    story: `One client misses a reply and stays away, while forty others come and one of them writes 300 times. The
-      absent client's retry must still be recognized. Nothing limits the sessions in this lab.`,
+    title: 'A session lasts for a thousand operations, and through a long silence',
+    story: `One client misses a reply and stays away, while forty others come and one of them writes 1,030 keys. That
+      one then misses a reply too. Both retries must still be recognized. Nothing limits the sessions in this lab. At last,
+      the busy client retries writes with unusual keys and values.`,
     points: 4,
     seeds: 1,
+    keysToRead: ['x', 'y', ...SOME_KEYS],
     play(stage, world) {
       const [absent, busy] = [stage.regular(), stage.regular()];
       absent.missesReplyTo(append('x', 'a'));
       stage.regulars(39);
-      for (let count = 1; count <= 300; count++) busy.does(append('y', `${count % 10}`));
+      for (const key of MANY_KEYS) busy.does(append(key, key));
+      busy.missesReplyTo(append('y', 'a'));
+      busy.reaches(world.servers);
       busy.does(get('x'));
       absent.waits(60_000);
       stage.echoTo(world.servers, stage.sentBy(busy).slice(0, 3));
+      stage.heal();
+      for (const write of EXTREME_PUTS) {
+        busy.missesReplyTo(write);
+        absent.does(cas(write.key, write.value, 'b'));
+        stage.heal();
+        // A second execution of the put would have undone the cas.
+        absent.does(get(write.key), remove(write.key));
+      }
     },
   },
   '3A.14': {

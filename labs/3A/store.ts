@@ -1,11 +1,14 @@
 /** Lab 3A: the five operations, on a network that loses nothing. */
-import { AWKWARD_KEYS, AWKWARD_VALUES, Operations } from '../../grader/service/index.ts';
+
+import { Operations } from '../../grader/service/index.ts';
+import { CONFUSABLE_KEYS, LONG_TEXT, MISLEADING_STRINGS } from '../shared/extremes.ts';
+import { EXTREME_PUTS } from '../shared/service/extreme-data.ts';
 import {
   type ServiceDefaults,
   serviceCluster,
   serviceScenarios,
 } from '../shared/service/scenarios.ts';
-import { append, cas, get, LONG_TEXT, put, remove } from '../shared/service/stage.ts';
+import { append, cas, get, put, remove } from '../shared/service/stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'safety',
@@ -44,24 +47,26 @@ export const store = serviceScenarios(defaults, {
     name: 'any-string',
     title: 'Keys and values can be any strings',
     story: `Some keys look like numbers, or like names that a language reserves. Each is a key of its own. The empty
-      string is a key and a value: it is not the same as \`null\`. Keys and values can also be very long.`,
+      string is a key and a value: it is not the same as \`null\`. Keys and values can also be very long, and can have quotes,
+      backslashes, line breaks and any Unicode.`,
+    seeds: 1,
     play(stage) {
       // The delete comes first, because a get of an inherited name can crash the service before any output is wrong.
       const client = stage.client().does(remove('valueOf'));
-      for (const [one, other] of AWKWARD_KEYS) {
+      for (const [one, other] of CONFUSABLE_KEYS) {
         client.does(get(one), append(one, 'a'), cas(other, null, 'b'), get(one), remove(other));
       }
       client.does(cas('x', '', 'a'), append('x', ''), cas('x', null, 'b'));
-      for (const [place, value] of AWKWARD_VALUES.entries()) {
-        const next = AWKWARD_VALUES[place + 1] ?? 'a';
+      for (const [place, value] of MISLEADING_STRINGS.entries()) {
+        const next = MISLEADING_STRINGS[place + 1] ?? 'a';
         client.does(put('x', value), get('x'), cas('x', next, 'b'), cas('x', value, value));
         client.does(remove('x'), append('x', value), append('x', value));
       }
-      // No append follows, because the length of this value depends on the language.
-      const wide = '\u00e9\u{1f6f6}';
-      client.does(put('x', wide), get('x'), cas('x', 'a', 'b'), cas('x', wide, wide));
       client.does(put('x', LONG_TEXT), append('x', 'er'), cas('x', LONG_TEXT, 'a'), get('x'));
       client.does(remove('x'), put(`${LONG_TEXT}er`, 'a'), get(`${LONG_TEXT}est`));
+      client.does(remove(`${LONG_TEXT}er`));
+      // No append follows, because the length of a value that is not ASCII depends on the language.
+      for (const write of EXTREME_PUTS) client.does(write);
     },
   },
   '3A.4': {

@@ -3,38 +3,12 @@ import type { Operation } from '../../../skeleton/contract/service.ts';
 import type { Random } from '../../run/scenario.ts';
 import { storeModel } from '../model.ts';
 
-/** Pairs of keys that a careless store confuses with each other, with its own data, or with inherited properties. */
-export const AWKWARD_KEYS: readonly (readonly [string, string])[] = [
-  ['constructor', 'toString'],
-  ['__proto__', 'hasOwnProperty'],
-  ['', ' '],
-  ['k', 'K'],
-  ['1', '01'],
-  ['a', 'a.b'],
-  ['c1', 'sessions'],
-  ['a:b', 'a,b=c/d|e'],
-  ['null', 'undefined'],
-  ['\u00e9', 'e\u0301'],
-];
-
-/**
- * Values that a careless store takes for a missing value, a number, JSON or a separator. They are ASCII, because
- * `append` returns a length, which Go counts in bytes and JavaScript in units of UTF-16.
- */
-export const AWKWARD_VALUES: readonly string[] = [
-  '',
-  '0',
-  '00',
-  'null',
-  'undefined',
-  'false',
-  ' a ',
-  'A',
-  '{"a":1}',
-  'a:b,c=d|e\n',
-  '$&\\',
-  '<a>',
-];
+/** The unusual keys and values that a search uses in some of its runs. */
+export interface UnusualStrings {
+  readonly keyPairs: readonly (readonly [string, string])[];
+  /** They must be ASCII, because the length that `append` returns depends on the language otherwise. */
+  readonly values: readonly string[];
+}
 
 type WriteType = Exclude<Operation['type'], 'get'>;
 

@@ -4,7 +4,7 @@
  */
 import type { Random } from '../../run/scenario.ts';
 import type { ServiceSetup } from '../scenario.ts';
-import { AWKWARD_KEYS, AWKWARD_VALUES, type OperationMix, WRITES } from './operations.ts';
+import { type OperationMix, type UnusualStrings, WRITES } from './operations.ts';
 
 /** A part of the service beyond one server with sessions: labs 3B, 3C and 3D add one each. */
 export type ServiceFeature = 'replication' | 'limits' | 'reads';
@@ -26,11 +26,15 @@ export interface ServiceProfile {
 
 export const SERVERS = ['s1', 's2', 's3', 's4', 's5'];
 
-export function drawProfile(random: Random, features: readonly ServiceFeature[]): ServiceProfile {
+export function drawProfile(
+  random: Random,
+  features: readonly ServiceFeature[],
+  strings: UnusualStrings,
+): ServiceProfile {
   return {
     features,
     setup: drawSetup(random, features),
-    mix: drawMix(random, features),
+    mix: drawMix(random, features, strings),
     clients: random.int(2, 4),
     eagerness: random.pick([0, 0.05, 0.2]),
     packetsFirst: random.pick([0.3, 0.7, 1]),
@@ -39,7 +43,11 @@ export function drawProfile(random: Random, features: readonly ServiceFeature[])
   };
 }
 
-function drawMix(random: Random, features: readonly ServiceFeature[]): OperationMix {
+function drawMix(
+  random: Random,
+  features: readonly ServiceFeature[],
+  strings: UnusualStrings,
+): OperationMix {
   const reads = random.pick(features.includes('reads') ? [0.3, 0.5, 0.7] : [0.1, 0.3, 0.5]);
   const keys = random.pick([['x'], ['x'], ['x', 'y']]);
   // Lab 3A is about the store itself. Later labs gain more from values that show every lost write.
@@ -47,10 +55,10 @@ function drawMix(random: Random, features: readonly ServiceFeature[]): Operation
   const isAwkward = random.chance(isLab3A ? 0.7 : 0.2);
   if (!isAwkward) return { keys, reads };
   return {
-    keys: random.chance(0.5) ? random.pick(AWKWARD_KEYS) : keys,
+    keys: random.chance(0.5) ? random.pick(strings.keyPairs) : keys,
     reads,
     writes: random.pick([WRITES, ['put', 'cas', 'cas'], ['append', 'delete'], ['cas', 'delete']]),
-    values: random.pick([undefined, ['a', 'b'], ['', random.pick(AWKWARD_VALUES)]]),
+    values: random.pick([undefined, ['a', 'b'], ['', random.pick(strings.values)]]),
   };
 }
 

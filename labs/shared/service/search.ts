@@ -5,6 +5,7 @@ import {
   type ServiceScenario,
   serviceSearchOf,
 } from '../../../grader/service/index.ts';
+import { CONFUSABLE_KEYS, MISLEADING_STRINGS } from '../extremes.ts';
 import { LIMITS, type ServiceDefaults, serviceCluster, serviceScenarios } from './scenarios.ts';
 import { type Caller, put, type ServiceStage } from './stage.ts';
 
@@ -45,7 +46,10 @@ export function serviceSearch(
         and apply lags. ${features.map((feature) => FAULT_WORDS[feature]).join(' ')} After each run the faults end,
         every call must return, and a new client reads each key. ${isReplicated ? LAZY_WORDS : ''} A random run with real
         timeouts follows.`,
-      search: serviceSearchOf(features, isReplicated ? STEPS.replicated : STEPS.alone),
+      search: serviceSearchOf(features, isReplicated ? STEPS.replicated : STEPS.alone, {
+        keyPairs: CONFUSABLE_KEYS,
+        values: MISLEADING_STRINGS,
+      }),
       play: (stage) => playStorm(stage, features),
     },
   });

@@ -22,9 +22,6 @@ export const MOMENT_MS = 150;
 /** Long enough for a client with the longest allowed pause to try each of five servers. */
 const TOUR_MS = 5_000;
 
-/** A key or a value whose length does not fit into 16 bits. */
-export const LONG_TEXT = 'long'.repeat(17_000);
-
 export const get = (key: string): Operation => ({ type: 'get', key });
 export const put = (key: string, value: string): Operation => ({ type: 'put', key, value });
 export const append = (key: string, value: string): Operation => ({ type: 'append', key, value });
