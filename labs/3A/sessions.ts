@@ -1,7 +1,7 @@
 /** Lab 3A: sessions execute each operation at most once. */
 
 import { Operations } from '../../grader/service/index.ts';
-import { EXTREME_PUTS, MANY_KEYS, SOME_KEYS } from '../shared/service/extreme-data.ts';
+import { EXTREME_PUTS, LAST_KEY, MANY_KEYS, SOME_KEYS } from '../shared/service/extreme-data.ts';
 import {
   type ServiceDefaults,
   serviceCluster,
@@ -123,17 +123,17 @@ export const sessions = serviceScenarios(defaults, {
     name: 'long-session',
     title: 'A session lasts for a thousand operations, and through a long silence',
     story: `One client misses a reply and stays away, while forty others come and one of them writes 1,030 keys. That
-      one then misses a reply too. Both retries must still be recognized. Nothing limits the sessions in this lab. At last,
-      the busy client retries writes with unusual keys and values.`,
+      one then misses a reply too. Both retries must still be recognized. Nothing limits the sessions in this lab.
+      At last, the busy client retries writes with unusual keys and values.`,
     points: 4,
     seeds: 1,
-    keysToRead: ['x', 'y', ...SOME_KEYS],
+    keysToRead: ['x', ...SOME_KEYS],
     play(stage, world) {
       const [absent, busy] = [stage.regular(), stage.regular()];
       absent.missesReplyTo(append('x', 'a'));
       stage.regulars(39);
       for (const key of MANY_KEYS) busy.does(append(key, key));
-      busy.missesReplyTo(append('y', 'a'));
+      busy.missesReplyTo(append(LAST_KEY, 'a'));
       busy.reaches(world.servers);
       busy.does(get('x'));
       absent.waits(60_000);

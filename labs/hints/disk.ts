@@ -56,6 +56,7 @@ export const diskHints: readonly Hint[] = [
       'A server that is alone stays a candidate, because nothing counts its vote when the write is done.',
       'It is in `votesGranted` while it waits, so your plain Raft ignores its vote as a duplicate.',
       'The numbers of the writes do not begin again after a restart.',
+      'A limit on the size of a write or of a request leaves out a long entry.',
     ],
   },
   {

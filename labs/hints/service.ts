@@ -50,7 +50,7 @@ const oneServer: readonly Hint[] = [
     read: '§8 on serial numbers; dissertation §6.3',
     lookAt: ['execute', 'call', 'timeout'],
     mistakes: [
-      'A retry gets a new number, or a new call keeps the old one.',
+      'A retry gets a new number, or a new call keeps the old one, or the numbers begin again after some limit.',
       'The service has one last number for all clients, instead of one for each.',
       'The check for duplicates is only in `receive`, and both copies are in the log before either is applied.',
       'The sessions or the store have a fixed size, or two keys with the same hash share a value.',

@@ -1,6 +1,6 @@
 /**
  * The extreme values of all labs. Code that is correct for ordinary values can fail for these, on any path that a value
- * takes. `extremes.test.ts` checks in the traces that each value takes each path, so a new one needs only a line here.
+ * takes. The tests of `raft/extreme-commands.ts` and `service/extreme-data.ts` check that each value takes each path.
  *
  * The handouts must allow every value, and state every size.
  */
@@ -97,7 +97,9 @@ export const JSON_KINDS: readonly Json[] = [
   JSON.parse(`${'['.repeat(40)}${']'.repeat(40)}`),
   ...LIKE_PAYLOADS,
   // The strings are the names of its fields. The sandbox lets no Raft return a field named `__proto__`.
-  Object.fromEntries(SHORT_STRINGS.filter((name) => name !== '__proto__').map((name, place) => [name, place])),
+  Object.fromEntries(
+    SHORT_STRINGS.filter((name) => name !== '__proto__').map((name, place) => [name, place]),
+  ),
 ];
 
 /** The short commands of a Raft. */

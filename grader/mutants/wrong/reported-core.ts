@@ -4,6 +4,23 @@ import { change, mutantsOf } from '../mutant.ts';
 const STORES = 'return commitTo(log === s.log ? s : { ...s, log }, commitIndex);';
 const CUTS = '!complete && firstMissing <= lastIndex(s)';
 
+/** Limits a batch to 32 KB. `ifTooLarge` is the statement for an entry that does not fit into `room`. */
+const limitsBytes = (ifTooLarge: string) =>
+  change.replication(
+    'entries: entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
+    `entries: (() => {
+      const batch = [];
+      let room = 32 * 1024;
+      for (const entry of entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax)) {
+        const size = JSON.stringify(entry).length;
+        if (size > room) ${ifTooLarge}
+        room -= size;
+        batch.push(entry);
+      }
+      return batch;
+    })(),`,
+  );
+
 export const reported2A = mutantsOf('2A', {
   'candidate-compares-its-old-term': {
     story: `A candidate compares AppendEntries with the term that it had before its candidacy. It asks for votes in term
@@ -84,6 +101,19 @@ export const reported2B = mutantsOf('2B', {
       `if (termAt({ ...s, log }, commitIndex) !== s.currentTerm) return commitTo(log === s.log ? s : { ...s, log }, s.commitIndex);
       ${STORES}`,
     ),
+  },
+  'large-entry-is-never-sent': {
+    story: `A leader limits a batch to 32 KB, and makes no exception for the first entry. A longer command never fits, so
+      nothing after it is ever committed.`,
+    source: 'atomix/copycat#181',
+    edits: limitsBytes('break;'),
+  },
+  'batch-skips-what-does-not-fit': {
+    story: `A leader limits a batch to 32 KB. If an entry does not fit after the first one, it goes on with the next. A
+      follower that has missed long and short commands gets an entry at the wrong index.`,
+    source: 'atomix/copycat#18',
+    breaksSafety: true,
+    edits: limitsBytes('if (batch.length > 0) continue;'),
   },
 });
 

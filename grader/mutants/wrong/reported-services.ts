@@ -93,6 +93,12 @@ export const reported3A = mutantsOf('3A', {
       ),
     ],
   },
+  'numbers-begin-again': {
+    story: `A client takes its numbers from a pool of 1,024, and then begins again. The session takes its next request for
+      an old one, and the call never returns.`,
+    source: 'labring/sealfs#104',
+    edits: inService.client('number: s.number + 1 }', 'number: (s.number % 1024) + 1 }'),
+  },
 });
 
 export const reported3B = mutantsOf('3B', {
@@ -271,6 +277,21 @@ export const reported3C = mutantsOf('3C', {
         `const { sessions, clock } = state.replicated;
         const opening = state.nextBatch.filter(({ type, client }) => type === 'register' && lookup(sessions, client) === undefined);
         const snapshots = isDue ? [saveSnapshot(index, { ...state.replicated, clock: clock + opening.length })] : [];`,
+      ),
+    ],
+  },
+  'restore-leaves-keys-escaped': {
+    story: `restore reads the values as JSON, but takes the keys as they are written. A key with a quote, a backslash or a
+      line break comes back under another name.`,
+    source: 'lxsmnsyc/seroval#74',
+    edits: [
+      serverImports,
+      inService.server(
+        'replicated: data as Replicated,',
+        `replicated: { ...data, store: pairsOf(data.store).reduce((store, [key, value]) => {
+          const escaped = JSON.stringify(key).slice(1, -1);
+          return escaped === key ? store : withKey(withoutKey(store, key), escaped, value);
+        }, data.store) },`,
       ),
     ],
   },

@@ -16,6 +16,8 @@ export const EXTREME_PUTS: readonly Extract<Operation, { readonly type: 'put' }>
 /** The keys of a large store. */
 export const MANY_KEYS: readonly string[] = Array.from({ length: MANY }, (_, place) => `k${place}`);
 
+export const LAST_KEY = `k${MANY - 1}`;
+
 /** The first and the last of those keys, and every hundredth. A limit loses the oldest ones or the newest ones. */
 export const SOME_KEYS: readonly string[] = MANY_KEYS.filter(
   (_, place) => place < 3 || place % 100 === 0 || place >= MANY - 7,
