@@ -1,7 +1,8 @@
 /** Lab 3A: sessions execute each operation at most once. */
 
 import { Operations } from '../../grader/service/index.ts';
-import { EXTREME_PUTS, LAST_KEY, MANY_KEYS, SOME_KEYS } from '../shared/service/extreme-data.ts';
+import { MANY } from '../shared/extremes.ts';
+import { EXTREME_PUTS } from '../shared/service/extreme-data.ts';
 import {
   type ServiceDefaults,
   serviceCluster,
@@ -122,30 +123,29 @@ export const sessions = serviceScenarios(defaults, {
   '3A.13': {
     name: 'long-session',
     title: 'A session lasts for a thousand operations, and through a long silence',
-    story: `One client misses a reply and stays away, while forty others come and one of them writes 1,030 keys. That
-      one then misses a reply too. Both retries must still be recognized. Nothing limits the sessions in this lab.
-      At last, the busy client retries writes with unusual keys and values.`,
+    story: `One client misses a reply and stays away. A second one writes 1,030 times, and then misses replies too: to
+      an append, and to a put of each unusual key and value. Then forty others come. Every retry must be recognized, at
+      last that of the absent client. Nothing limits the sessions in this lab.`,
     points: 4,
     seeds: 1,
-    keysToRead: ['x', ...SOME_KEYS],
     play(stage, world) {
-      const [absent, busy] = [stage.regular(), stage.regular()];
+      const [absent, busy, other] = [stage.regular(), stage.regular(), stage.regular()];
       absent.missesReplyTo(append('x', 'a'));
-      stage.regulars(39);
-      for (const key of MANY_KEYS) busy.does(append(key, key));
-      busy.missesReplyTo(append(LAST_KEY, 'a'));
+      for (let count = 1; count <= MANY; count++) busy.does(append('y', `${count % 10}`));
+      busy.missesReplyTo(append('y', 'a'));
       busy.reaches(world.servers);
+      busy.does(get('y'), remove('y'));
+      for (const write of EXTREME_PUTS) {
+        busy.missesReplyTo(write);
+        // A second execution of the put would bring the key back.
+        other.does(get(write.key), remove(write.key));
+        busy.reaches(world.servers);
+        busy.finishes();
+      }
+      stage.regulars(40);
       busy.does(get('x'));
       absent.waits(60_000);
       stage.echoTo(world.servers, stage.sentBy(busy).slice(0, 3));
-      stage.heal();
-      for (const write of EXTREME_PUTS) {
-        busy.missesReplyTo(write);
-        absent.does(cas(write.key, write.value, 'b'));
-        stage.heal();
-        // A second execution of the put would have undone the cas.
-        absent.does(get(write.key), remove(write.key));
-      }
     },
   },
   '3A.14': {

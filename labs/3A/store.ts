@@ -2,7 +2,7 @@
 
 import { Operations } from '../../grader/service/index.ts';
 import { CONFUSABLE_KEYS, LONG_TEXT, MISLEADING_STRINGS } from '../shared/extremes.ts';
-import { EXTREME_PUTS } from '../shared/service/extreme-data.ts';
+import { EXTREME_PUTS, READ_AND_DELETE_LONG } from '../shared/service/extreme-data.ts';
 import {
   type ServiceDefaults,
   serviceCluster,
@@ -66,7 +66,7 @@ export const store = serviceScenarios(defaults, {
       client.does(remove('x'), put(`${LONG_TEXT}er`, 'a'), get(`${LONG_TEXT}est`));
       client.does(remove(`${LONG_TEXT}er`));
       // No append follows, because the length of a value that is not ASCII depends on the language.
-      for (const write of EXTREME_PUTS) client.does(write);
+      client.does(...EXTREME_PUTS, ...READ_AND_DELETE_LONG);
     },
   },
   '3A.4': {

@@ -6,7 +6,7 @@
  */
 import type { Json } from '../../skeleton/contract/index.ts';
 
-/** More entries, calls or keys than the usual limits of a batch, a buffer or a counter, such as 64, 1,000 and 1,024. */
+/** More entries or calls than the usual limits of a batch, a buffer or a counter, such as 64, 1,000 and 1,024. */
 export const MANY = 1_030;
 
 /** A term that fits neither 16 bits nor a signed integer of 32 bits. */

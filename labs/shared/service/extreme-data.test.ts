@@ -20,7 +20,6 @@ import {
   valueName,
 } from '../extremes.test-helper.ts';
 import { EXTREME_STRINGS } from '../extremes.ts';
-import { MANY_KEYS } from './extreme-data.ts';
 
 const subject = loadService(await bundle('reference', { main: 'kv.ts' }));
 
@@ -123,8 +122,7 @@ const table: ExtremeTable<ServiceEvent, StoreItem> = {
         ]),
       ),
     ),
-    'a key after 1,024 others': (group) =>
-      group.some(({ key }) => key !== undefined && MANY_KEYS.indexOf(key) >= 1_024),
+    'more than 1,024 keys': (group) => new Set(group.map(({ key }) => key)).size > 1_024,
     'a call after 1,024 others': (group) => group.some(({ number = 0 }) => number > 1_024),
   },
   paths: {
@@ -149,9 +147,15 @@ const table: ExtremeTable<ServiceEvent, StoreItem> = {
 
 const EXCUSES: readonly ExcusedCells[] = [
   {
-    rows: ['a key after 1,024 others', 'a call after 1,024 others'],
+    rows: ['more than 1,024 keys'],
+    paths: Object.keys(table.paths),
+    reason:
+      'A service in Go reports its whole state after each step. Such a store costs it half a minute in lab 3A.',
+  },
+  {
+    rows: ['a call after 1,024 others'],
     paths: ['a read without the log'],
-    reason: 'Lab 3D keeps the store and the numbers of lab 3A, and would take a tenth longer.',
+    reason: 'A read without the log uses no session, and lab 3A tests the numbers of the client.',
   },
 ];
 

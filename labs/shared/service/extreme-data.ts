@@ -1,6 +1,7 @@
-/** The values of `extremes.ts` as keys and writes of a store. */
+/** The strings of `extremes.ts` as keys and values of a store. */
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import { EXTREME_STRINGS, MANY } from '../extremes.ts';
+import { EXTREME_STRINGS, SHORT_STRINGS } from '../extremes.ts';
+import { get, remove } from './stage.ts';
 
 /**
  * Puts in which each extreme string is once the key, and once the value of another key. The strings have quotes,
@@ -13,12 +14,10 @@ export const EXTREME_PUTS: readonly Extract<Operation, { readonly type: 'put' }>
     value: EXTREME_STRINGS[place + 1] ?? EXTREME_STRINGS[0] ?? key,
   }));
 
-/** The keys of a large store. */
-export const MANY_KEYS: readonly string[] = Array.from({ length: MANY }, (_, place) => `k${place}`);
-
-export const LAST_KEY = `k${MANY - 1}`;
-
-/** The first and the last of those keys, and every hundredth. A limit loses the oldest ones or the newest ones. */
-export const SOME_KEYS: readonly string[] = MANY_KEYS.filter(
-  (_, place) => place < 3 || place % 100 === 0 || place >= MANY - 7,
-);
+/**
+ * Reads and deletes the keys of those puts that have a long key or value. A service in Go reports its whole state after
+ * each step, so long strings would slow down the rest of the run.
+ */
+export const READ_AND_DELETE_LONG: readonly Operation[] = EXTREME_PUTS.filter(
+  ({ key, value }) => !SHORT_STRINGS.includes(key) || !SHORT_STRINGS.includes(value),
+).flatMap(({ key }) => [get(key), remove(key)]);

@@ -31,8 +31,6 @@ interface ServiceRow
     Partial<ServiceDefaults> {
   /** The play takes steps of the ideal log, so it cannot run on a real Raft. */
   readonly needsIdealLog?: true;
-  /** The keys that the new client reads at the end, if there are too many to read them all. */
-  readonly keysToRead?: readonly string[];
   play(stage: ServiceStage, world: ServiceWorld): void;
 }
 
@@ -66,7 +64,7 @@ export function serviceScenarios(
       const stage = new ServiceStage(world);
       stage.leader();
       row.play(stage, world);
-      readEveryKey(world, row.keysToRead);
+      readEveryKey(world);
     };
     return serviceScenario({
       ...defaults,
