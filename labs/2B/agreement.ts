@@ -5,7 +5,6 @@
  * MIT’s tests expect the first command at index 1. Here all indexes come from the replies to proposals, so that a
  * leader may start its term with an entry of its own.
  */
-
 import type { World } from '../../grader/index.ts';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import {
@@ -22,7 +21,6 @@ import {
   without,
 } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { proposeExtremes } from '../shared/raft/extreme-commands.ts';
 import { majorityCommits } from './rules.ts';
 
 /** Commands with a common prefix. */
@@ -242,8 +240,7 @@ export const agreement = scenarios(defaults, {
     story: `Each leader is partitioned and accepts some commands. At the same time the previous leader comes back. So
       the logs end in different terms and have different lengths. An election must compare the terms of the last
       entries, and their indexes only if the terms are equal. A server that compares only one of the two loses committed
-      entries here. At last, both sides of a partition get commands of every kind, long and short ones in turn. A
-      leader that limits the size of a request must still send every entry, and must skip none.`,
+      entries here.`,
     kind: 'safety',
     points: 1,
     seeds: 6,
@@ -262,13 +259,6 @@ export const agreement = scenarios(defaults, {
         }
         away = [leader];
       }
-      world.network.heal();
-      allAgree(world);
-
-      const old = aLeader(world);
-      proposeExtremes(world, replaceLeader(world, old));
-      proposeExtremes(world, old);
-      world.agree('without the old leader', { count: world.servers.length - 1 });
       world.network.heal();
       allAgree(world);
     },

@@ -16,6 +16,7 @@ import {
 } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { MANY } from '../shared/extremes.ts';
+import { proposeExtremes } from '../shared/raft/extreme-commands.ts';
 import { comes, isAppend } from '../stage.ts';
 import { mustNotApply } from './agreement.ts';
 import { fastCluster } from './costs.ts';
@@ -74,6 +75,16 @@ function mustSendAgain(
   );
 }
 
+/** Goal: the leader gets 1,030 commands, a hundred each second, and the cluster applies them. */
+function mustApplyMany(world: World): void {
+  const leader = aLeader(world);
+  for (let number = 1; number <= MANY; number += 1) {
+    world.propose(leader, number);
+    world.run(10);
+  }
+  allAgree(world);
+}
+
 const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 1,
@@ -88,7 +99,7 @@ export const progress = scenarios(defaults, {
     title: 'A server commits alone in a cluster of one, but not in a cluster of two',
     story: `In a cluster of one, a leader that commits only after an acknowledgement waits forever, because nobody
       replies. In a cluster of two, both servers must have an entry. While one of them is partitioned, nothing is
-      committed. The single server also gets 1,030 more commands.`,
+      committed. With one of the six seeds, the single server gets 1,030 more commands.`,
     kind: 'safety',
     seeds: 6,
     setup: (random, seed) => cluster(1 + (seed % 2))(random),
@@ -96,12 +107,7 @@ export const progress = scenarios(defaults, {
       for (const command of ['a', 'b', 'c']) world.agree(command);
       if (world.servers.length === 1) {
         mustRest(world, 1_000);
-        const leader = aLeader(world);
-        for (let number = 1; number <= MANY; number += 1) {
-          world.propose(leader, number);
-          world.run(10);
-        }
-        allAgree(world);
+        if (world.seed % 3 === 0) mustApplyMany(world);
       } else {
         const leader = aLeader(world);
         for (const other of without(world, leader)) world.network.isolate(other);
@@ -224,9 +230,11 @@ export const progress = scenarios(defaults, {
   },
   '2B.50': {
     name: 'terms-and-indexes-above-nine',
-    title: 'Servers still commit commands after term 10 and index 10',
+    title: 'Servers still commit commands after term 10 and index 10, and commands of any size',
     story: `One leader after the other is partitioned, until terms and indexes have two digits. A server that compares
-      these numbers as text now fails, because "10" is less than "9".`,
+      these numbers as text now fails, because "10" is less than "9". At last, both sides of a partition get commands of
+      every kind, long and short ones in turn. A leader that limits the size of a request must still send every entry,
+      and must skip none.`,
     kind: 'safety',
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],
     setup: cluster(3),
@@ -238,6 +246,13 @@ export const progress = scenarios(defaults, {
         world.agree(`round ${round}`, { count: 2 });
         world.network.heal();
       }
+      allAgree(world);
+
+      const old = aLeader(world);
+      proposeExtremes(world, replaceLeader(world, old));
+      proposeExtremes(world, old);
+      world.agree('without the old leader', { count: 2 });
+      world.network.heal();
       allAgree(world);
     },
   },

@@ -1,7 +1,9 @@
 /** Each extreme value takes each path through a Raft. The traces of the reference show it. */
+
 import { expect, it } from 'vitest';
 import { labWith, scenarioIn } from '../../../grader/run/lab.ts';
 import { play } from '../../../grader/run/play.ts';
+import { seedsOf } from '../../../grader/run/seeds.ts';
 import type { StepEvent, TraceEvent } from '../../../grader/trace/event.ts';
 import { sameJson } from '../../../grader/trace/json.ts';
 import { entriesBetween, firstIndex, type Log } from '../../../grader/trace/log.ts';
@@ -137,9 +139,9 @@ const table: ExtremeTable<TraceEvent, Carried> = {
     'a large term': (group) => group.some(({ term }) => term >= LARGE_TERM),
   },
   paths: {
-    'a request': overTime(['2B.9', '2B.42', '2B.65'], accepted),
-    'a batch': overTime(['2B.9', '2B.65'], caughtUp),
-    'a conflict': inOneStep(['2B.9', '2B.19'], deleted),
+    'a request': overTime(['2B.50', '2B.42', '2B.65'], accepted),
+    'a batch': overTime(['2B.50', '2B.65'], caughtUp),
+    'a conflict': inOneStep(['2B.50', '2B.19'], deleted),
     'a write': inOneStep(['2C.7', '2C.28'], persisted),
     'a restart': inOneStep(['2C.7', '2C.28'], loaded),
     'a snapshot': inOneStep(['2D.49', '2D.53'], taken),
@@ -154,8 +156,7 @@ const table: ExtremeTable<TraceEvent, Carried> = {
   tracesOf(id) {
     const scenario = scenarioIn(allLabs, id);
     const { properties } = labWith(allLabs, id);
-    // The seeds of these scenarios have at most two sizes of a cluster, in turn.
-    return [1, 2].map((seed) => {
+    return seedsOf(scenario, { firstSeed: 1 }).map((seed) => {
       const { verdict, recording } = play({ scenario, seed, subject, properties, record: true });
       expect(verdict, id).toBe('passed');
       return recording?.events ?? [];

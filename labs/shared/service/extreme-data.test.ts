@@ -1,6 +1,8 @@
 /** Each extreme key and value takes each path through a service. The traces of the reference show it. */
+
 import { expect, it } from 'vitest';
 import { scenarioIn } from '../../../grader/run/lab.ts';
+import { seedsOf } from '../../../grader/run/seeds.ts';
 import { bundle } from '../../../grader/sandbox/compile/bundle.ts';
 import { loadService } from '../../../grader/sandbox/load/load-service.ts';
 import type { ServiceEvent, ServiceStepEvent } from '../../../grader/service/event.ts';
@@ -139,9 +141,11 @@ const table: ExtremeTable<ServiceEvent, StoreItem> = {
   tracesOf(id) {
     const scenario = scenarioIn(allLabs, id);
     if (!isServiceScenario(scenario)) return expect.fail(`${id} plays no service`);
-    const { verdict, trace } = playService({ scenario, seed: 1, subject, record: true });
-    expect(verdict, id).toBe('passed');
-    return [trace?.events ?? []];
+    return seedsOf(scenario, { firstSeed: 1 }).map((seed) => {
+      const { verdict, trace } = playService({ scenario, seed, subject, record: true });
+      expect(verdict, id).toBe('passed');
+      return trace?.events ?? [];
+    });
   },
 };
 
