@@ -66,7 +66,8 @@ export interface GradingResult {
   readonly failures: readonly ScenarioFailure[];
   /**
    * The number of seeds with which the first failed scenario fails, counted up to {@link SEEDS_MIN}; infinite for a
-   * search. Only the extent `first-base` counts them; otherwise this is 0.
+   * search. A scenario with fewer seeds than that is played with further ones. Only the extent `first-base` counts them;
+   * otherwise this is 0.
    */
   readonly seeds: number;
   /** The passed run with the most tries; `null` if no run passed. */

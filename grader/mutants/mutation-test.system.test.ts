@@ -22,6 +22,12 @@ describe('the result of a mutant names the fewest scenarios that find it in a gr
   });
 });
 
+it('a scenario with one seed finds a bug firmly if the next two seeds fail too', async () => {
+  const rafts = [mutantWith('long-value-is-cut')];
+  const [result] = await mutationTest({ rafts, labs: ['3A'], only: ['3A.3'], bases: [1] });
+  expect(result && resultLine(result)).toContain('killed by 1 scenario with 3 seeds or more');
+});
+
 describe('a crash', () => {
   const test = async (code: string, crashes = false) => {
     const edits = change.election('const mayStart =', `${code}; const mayStart =`);

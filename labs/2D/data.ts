@@ -1,10 +1,16 @@
 /** The data of a snapshot is any JSON value, and a server must not look into it. */
 
-import { type StateMachine, showValue, snapshotIndex, type World } from '../../grader/index.ts';
+import {
+  type StateMachine,
+  sameJson,
+  showValue,
+  snapshotIndex,
+  type World,
+} from '../../grader/index.ts';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import { aLeader, cluster, without } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { JSON_KINDS, LONG_TEXT, SHORT_STRINGS, WIDE_TEXT } from '../shared/extremes.ts';
+import { JSON_KINDS, LONG_TEXT, WIDE_TEXT } from '../shared/extremes.ts';
 import { mustCatchUpWithExtremes } from '../shared/raft/extreme-commands.ts';
 import { ALL_HEARD, comes, DEADLINE, OFTEN } from '../stage.ts';
 
@@ -14,13 +20,13 @@ const register: StateMachine = {
   apply: (_state, command) => ({ state: command, result: null }),
 };
 
-/** The states of the service. One list has all short strings, because a round for each would take too long. */
-const STATES: readonly Json[] = [...JSON_KINDS, '', 'null', SHORT_STRINGS, WIDE_TEXT, LONG_TEXT];
+/** The states of the service. Most short strings are only parts of a state, because a round for each takes too long. */
+const STATES: readonly Json[] = [...JSON_KINDS, '', 'null', WIDE_TEXT, LONG_TEXT];
 
 /** Goal: a server has applied this index, and its state machine has this data. */
 function mustHaveState(world: World, server: ServerId, index: number, data: Json): void {
   const what = `${server} restores the snapshot up to index ${index}, whose data is ${showValue(data)}`;
-  const hasData = (): boolean => JSON.stringify(world.service(server)) === JSON.stringify(data);
+  const hasData = (): boolean => sameJson(world.service(server), data);
   world.expect(what, () => world.state(server).lastApplied >= index);
   if (comes(world, DEADLINE, hasData, OFTEN)) return;
   // A server that applies the next command to its old state also breaks the safety rule `apply-order`.

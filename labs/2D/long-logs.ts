@@ -3,6 +3,7 @@
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { aLeader, aLeaderAmong, cluster, replaceLeader, without } from '../clusters.ts';
+import type { Puppet } from '../puppet.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { LARGE_TERM, MANY } from '../shared/extremes.ts';
 import {
@@ -13,7 +14,7 @@ import {
 } from '../shared/raft/fast-backup.ts';
 import { fastBackup } from '../shared/raft/rules.ts';
 import { journal } from '../shared/store/journal.ts';
-import { amongPuppets, applies } from '../stage.ts';
+import { amongPuppets, applies, type RealServer } from '../stage.ts';
 import { suffixStays } from './rules.ts';
 import { allServicesAgree, mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
@@ -23,6 +24,26 @@ function nextLeader(world: World, among = world.servers): ServerId {
   const { currentTerm } = world.state(leader);
   world.restart(leader);
   return aLeaderAmong(world, among, currentTerm);
+}
+
+/** Goal: the real server, which has the leader's log, leads and sends a follower the many entries after a snapshot. */
+function mustSendLongSuffix(server: RealServer, leader: Puppet, behind: Puppet): void {
+  const { world, id } = server;
+  const prevLogIndex = leader.lastIndex;
+  leader.addEntries(MANY);
+  const { log, lastIndex } = leader;
+  applies(server, leader, { prevLogIndex, count: MANY, leaderCommit: lastIndex });
+  world.takeSnapshot(id, prevLogIndex + 1);
+  for (const peer of server.peers)
+    peer.adoptLog(peer === behind ? log.slice(0, prevLogIndex + 1) : log);
+  server.peersReplyTo({ hints: true, snapshots: true });
+  server.becomesLeader();
+  world.agree('one more', { count: 1 });
+  world.expect(
+    `${behind.id} gets all entries after the snapshot of ${id}`,
+    () => behind.lastIndex > lastIndex,
+    60_000,
+  );
 }
 
 const defaults: ScenarioDefaults = {
@@ -37,12 +58,13 @@ export const longLogs = scenarios(defaults, {
   '2D.49': {
     name: 'long-suffix-stays',
     title: 'A server keeps all entries after a snapshot, even if there are a thousand',
-    story: `The follower has acknowledged 1,030 entries. It takes a snapshot of the first two, and then gets a
-      snapshot of the first four. Some servers copy the rest of the log with the same function that batches entries for
-      a request. They keep only one batch, and lose entries that may be committed. At last, it takes a snapshot of all
-      entries, gets one with 1,030 more, and restarts after each.`,
-    play: amongPuppets((world, server, leader) => {
-      const { lastIndex } = leader.lead({ term: LARGE_TERM, entries: MANY });
+    story: `The follower has acknowledged 1,030 entries. It takes a snapshot of the first two, and then gets a snapshot
+      of the first four. Some servers copy the rest of the log with the same function that batches entries for a
+      request. They keep only one batch, and lose entries that may be committed. Then it takes a snapshot of all
+      entries, gets one with 1,030 more in a term above three billion, and restarts after each. At last, it leads, and a
+      follower lacks the 1,029 entries after its snapshot.`,
+    play: amongPuppets((world, server, leader, behind) => {
+      const { lastIndex } = leader.lead({ term: world.random.int(1, 12), entries: MANY });
       applies(server, leader, { prevLogIndex: 0, count: lastIndex, leaderCommit: 2 });
       world.takeSnapshot(server.id, 2);
       leader.installSnapshot(leader.snapshotAt(4));
@@ -54,12 +76,13 @@ export const longLogs = scenarios(defaults, {
 
       world.takeSnapshot(server.id, lastIndex);
       world.restart(server.id);
-      leader.addEntries(MANY);
+      leader.lead({ term: LARGE_TERM, entries: MANY });
       const snapshot = leader.snapshotAt(leader.lastIndex);
       leader.installSnapshot(snapshot);
       mustHaveInstalled(server, snapshot);
       world.restart(server.id);
       mustHaveJournalOf(server, leader);
+      mustSendLongSuffix(server, leader, behind);
     }),
   },
   '2D.50': {

@@ -66,7 +66,9 @@ export const store = serviceScenarios(defaults, {
       client.does(remove('x'), put(`${LONG_TEXT}er`, 'a'), get(`${LONG_TEXT}est`));
       client.does(remove(`${LONG_TEXT}er`));
       // No append follows, because the length of a value that is not ASCII depends on the language.
-      client.does(...EXTREME_PUTS, ...READ_AND_DELETE_LONG);
+      for (const write of EXTREME_PUTS)
+        client.does(write, cas(write.key, write.value, write.value));
+      client.does(...READ_AND_DELETE_LONG);
     },
   },
   '3A.4': {

@@ -24,12 +24,11 @@ export interface ExcusedCells {
 
 /** Returns the names of the cells for which no trace shows that the value took the path. */
 export function emptyCells<Event, Item>(table: ExtremeTable<Event, Item>): readonly string[] {
-  const traces = new Map<string, readonly (readonly Event[])[]>();
+  const ids = new Set(Object.values(table.paths).flatMap(({ scenarios }) => scenarios));
+  const traces = new Map([...ids].map((id) => [id, table.tracesOf(id)]));
   return Object.entries(table.paths)
     .flatMap(([path, { scenarios, groupsIn }]) => {
-      const groups = scenarios
-        .flatMap((id) => traces.getOrInsertComputed(id, table.tracesOf))
-        .flatMap(groupsIn);
+      const groups = scenarios.flatMap((id) => traces.get(id) ?? []).flatMap(groupsIn);
       const missing = Object.entries(table.rows).filter(([, isIn]) => !groups.some(isIn));
       return missing.map(([row]) => cellName(row, path));
     })

@@ -81,7 +81,13 @@ export const LIKE_PAYLOADS: readonly Json[] = [
   { kind: 'noop' },
 ];
 
-/** Every kind of JSON value but the string. */
+/**
+ * The sandbox lets no Raft return a field named `__proto__`. A field named `toString` would make a harmless line that
+ * prints a command throw an error.
+ */
+const FIELD_NAMES = SHORT_STRINGS.filter((name) => name !== '__proto__' && name !== 'toString');
+
+/** The values that are not strings: each kind of JSON, and the short strings as elements and as names of fields. */
 export const JSON_KINDS: readonly Json[] = [
   null,
   false,
@@ -96,10 +102,8 @@ export const JSON_KINDS: readonly Json[] = [
   [null, [[], {}], { none: null }],
   JSON.parse(`${'['.repeat(40)}${']'.repeat(40)}`),
   ...LIKE_PAYLOADS,
-  // The strings are the names of its fields. The sandbox lets no Raft return a field named `__proto__`.
-  Object.fromEntries(
-    SHORT_STRINGS.filter((name) => name !== '__proto__').map((name, place) => [name, place]),
-  ),
+  SHORT_STRINGS,
+  Object.fromEntries(FIELD_NAMES.map((name, place) => [name, place])),
 ];
 
 /** The short commands of a Raft. */

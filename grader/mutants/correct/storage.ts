@@ -198,6 +198,17 @@ export const raft: Raft = allRecalling({`,
       ),
     ],
   },
+  'sorts-the-fields-of-a-snapshot': {
+    story: `A server stores the data of a snapshot with its fields sorted by name, as Go does with a map. The order of
+      fields is no part of a JSON value.`,
+    edits: change.snapshot(
+      'lastIncludedTerm, servers, data };',
+      `lastIncludedTerm, servers, data: JSON.parse(JSON.stringify(data), (_, value) => {
+        const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
+        return isObject ? Object.fromEntries(Object.keys(value).sort().map((name) => [name, value[name]])) : value;
+      }) };`,
+    ),
+  },
   'keeps-its-log': {
     story: `A follower whose log already contains a snapshot’s last entry responds and does nothing else, as in step 6
       of Figure 13. It applies its own entries.`,

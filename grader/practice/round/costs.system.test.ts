@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
+import { LONG_TEXT } from '../../../labs/shared/extremes.ts';
 import { isRaftLab, type Lab } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { bundle } from '../../sandbox/compile/bundle.ts';
@@ -24,7 +25,14 @@ function* comparedIn({ scenarios }: Lab): Generator<string> {
     const judged = judgedIn({ ...setting, subject }, { scenario: id });
     const { recording, events, messages } = play({ ...judged, subject, seed: 1, record: true });
     const isOfCluster = recording?.run.puppets.every((name) => name === ADMINISTRATOR);
-    if (isOfCluster && messages > 0 && events <= EVENTS_MAX) yield id;
+    // One burst of long commands would outweigh the bytes of all other runs.
+    const hasLongCommand = recording?.events.some(
+      (event) =>
+        event.kind === 'step' &&
+        event.input.type === 'clientRequest' &&
+        event.input.command === LONG_TEXT,
+    );
+    if (isOfCluster && !hasLongCommand && messages > 0 && events <= EVENTS_MAX) yield id;
   }
 }
 

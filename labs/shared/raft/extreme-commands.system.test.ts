@@ -41,9 +41,15 @@ function commandsOfLog(log: Log): readonly Carried[] {
   return commandsIn(log.log, firstIndex(log));
 }
 
-/** The data of a snapshot, and its elements if it is a list. */
+/** Strings that count as the data of a snapshot even as elements of a list. Any other value must be the whole data. */
+function isOrdinaryPart(part: Json): boolean {
+  return typeof part === 'string' && part !== '' && part !== 'null' && part.length < 100;
+}
+
 function dataOf({ data, lastIncludedTerm: term }: Snapshot): readonly Carried[] {
-  const parts: readonly Json[] = Array.isArray(data) ? [data, ...data] : [data];
+  const parts: readonly Json[] = Array.isArray(data)
+    ? [data, ...data.filter(isOrdinaryPart)]
+    : [data];
   return parts.map((value, index) => ({ index, term, value }));
 }
 
@@ -66,7 +72,8 @@ function overTime(
   function groupsIn(events: readonly TraceEvent[]): readonly (readonly Carried[])[] {
     const byServer = new Map<string, Map<number, Carried>>();
     for (const event of events.filter((one) => 'server' in one)) {
-      const byIndex = byServer.getOrInsert(event.server, new Map());
+      const byIndex = byServer.get(event.server) ?? new Map<number, Carried>();
+      byServer.set(event.server, byIndex);
       for (const item of itemsOf(event)) byIndex.set(item.index, item);
     }
     return [...byServer.values()].map((byIndex) =>
@@ -123,10 +130,12 @@ function restoredAfter(type: 'deliver' | 'restart'): (step: StepEvent) => readon
   };
 }
 
+const UNUSED_NAMES: readonly Json[] = [JSON.parse('{"__proto__":1}'), { toString: 1 }];
+
 const table: ExtremeTable<TraceEvent, Carried> = {
   rows: {
     ...Object.fromEntries(
-      [...JSON_KINDS, ...EXTREME_STRINGS].map((extreme) => [
+      [...JSON_KINDS, ...EXTREME_STRINGS, ...UNUSED_NAMES].map((extreme) => [
         valueName(extreme),
         (group: readonly Carried[]) => group.some(({ value }) => sameJson(value, extreme)),
       ]),
@@ -149,7 +158,7 @@ const table: ExtremeTable<TraceEvent, Carried> = {
     'a restart from a snapshot': inOneStep(['2D.49', '2D.53'], restoredAfter('restart')),
     // A course can grade each lab alone, so the later labs repeat what they change.
     'a batch of lab 2C': overTime(['2C.7'], caughtUp),
-    'a batch after a snapshot': overTime(['2D.53'], caughtUp),
+    'a batch after a snapshot': overTime(['2D.49', '2D.53'], caughtUp),
     'a batch to an added server': overTime(['2E.6'], caughtUp),
     'a restart from a slow disk': inOneStep(['2H.6'], loaded),
   },
@@ -172,13 +181,15 @@ const EXCUSES: readonly ExcusedCells[] = [
   },
   {
     rows: ['more than 1,024', 'a large term'],
-    paths: [
-      'a batch of lab 2C',
-      'a batch after a snapshot',
-      'a batch to an added server',
-      'a restart from a slow disk',
-    ],
-    reason: 'These need puppets, and take the same paths in labs 2B and 2C.',
+    paths: ['a batch of lab 2C', 'a batch to an added server', 'a restart from a slow disk'],
+    reason:
+      'These columns only repeat a path in a later lab. A run with a thousand entries would slow that lab down.',
+  },
+  {
+    rows: UNUSED_NAMES.map(valueName),
+    paths: Object.keys(table.paths),
+    reason:
+      'No Raft may return a field `__proto__`, and a field `toString` would crash a Raft that prints its commands.',
   },
 ];
 

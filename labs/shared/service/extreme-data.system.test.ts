@@ -52,7 +52,8 @@ function callsIn(events: readonly ServiceEvent[]): readonly TracedCall[] {
     const missed = event.kind === 'lost' ? byClient.get(event.packet.to)?.at(-1) : undefined;
     if (missed !== undefined) missed.hasLostReply = true;
     if (event.kind !== 'client') continue;
-    const calls = byClient.getOrInsert(event.node, []);
+    const calls = byClient.get(event.node) ?? [];
+    byClient.set(event.node, calls);
     if (event.input.type === 'call') {
       const { operation } = event.input;
       calls.push({ operation, number: calls.length + 1, hasLostReply: false, isRetried: false });
@@ -129,6 +130,11 @@ const table: ExtremeTable<ServiceEvent, StoreItem> = {
   },
   paths: {
     'a write': callPath(['3A.3', '3A.13'], (call) => !isRead(call)),
+    'a comparison': callPath(
+      ['3A.3'],
+      ({ operation, output }) =>
+        operation.type === 'cas' && operation.expected === operation.value && output === true,
+    ),
     'a retry': callPath(['3A.13'], ({ isRetried }) => isRetried),
     'a read': callPath(['3A.3', '3A.13'], isRead),
     'a snapshot': snapshotPath(
@@ -158,8 +164,8 @@ const EXCUSES: readonly ExcusedCells[] = [
   },
   {
     rows: ['a call after 1,024 others'],
-    paths: ['a read without the log'],
-    reason: 'A read without the log uses no session, and lab 3A tests the numbers of the client.',
+    paths: ['a comparison', 'a read without the log'],
+    reason: 'Neither depends on the number of its call in another way than a write or a read does.',
   },
 ];
 

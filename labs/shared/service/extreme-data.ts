@@ -11,7 +11,7 @@ export const EXTREME_PUTS: readonly Extract<Operation, { readonly type: 'put' }>
   EXTREME_STRINGS.map((key, place) => ({
     type: 'put',
     key,
-    value: EXTREME_STRINGS[place + 1] ?? EXTREME_STRINGS[0] ?? key,
+    value: EXTREME_STRINGS[(place + 1) % EXTREME_STRINGS.length] ?? '',
   }));
 
 /**
