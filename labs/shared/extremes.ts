@@ -4,7 +4,7 @@
  *
  * The handouts must allow every value, and state every size.
  */
-import type { Json } from '../../skeleton/contract/index.ts';
+import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 
 /** More entries or calls than the usual limits of a batch, a buffer or a counter, such as 64, 1,000 and 1,024. */
 export const MANY = 1_030;
@@ -20,6 +20,15 @@ export const WIDE_TEXT = '\u00e9\u65e5\u{1f6f6} '.repeat(7_000);
 
 /** A text that fits a batch of 32 KB once, but not twice. */
 export const MEDIUM_TEXT = 'long'.repeat(5_000);
+
+/** Names of servers with the usual separators. The first contains the second, and they differ only after a colon. */
+export const ADDRESSES: readonly ServerId[] = [
+  '[::1]:70',
+  '[::1]:7',
+  'a.b:1/c',
+  'a,b|c',
+  'a b-c_d',
+];
 
 /** Pairs of keys that a careless store confuses with each other, with its own data, or with inherited properties. */
 export const CONFUSABLE_KEYS: readonly (readonly [string, string])[] = [
@@ -54,13 +63,15 @@ export const MISLEADING_STRINGS: readonly string[] = [
   '<a>',
 ];
 
-/** Strings that change if an encoding and its decoding do not match. */
+/** Strings that change if an encoding and its decoding do not match, or if they are cleaned like a path. */
 const ENCODED_STRINGS: readonly string[] = [
   `"it's"`,
   '\\n\\u0041\\\\',
   'a\r\n\tb',
   'a\0\x7f',
   '/%41+/../*',
+  'a/b',
+  'a//b',
   '2026-01-01T00:00:00.000Z',
   '\ufeff\u2028\u00ff\ufffd',
   // The last characters of Unicode. Half of a surrogate pair is not Unicode, and Go's libraries would replace it.

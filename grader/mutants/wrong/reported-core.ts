@@ -40,6 +40,15 @@ export const reported2A = mutantsOf('2A', {
       ),
     ],
   },
+  'name-ends-at-a-colon': {
+    story: `A candidate reads a voter's name only up to its first colon. Servers whose names are addresses get no vote
+      counted, and never elect a leader.`,
+    source: 'zhebrak/raftos#10',
+    edits: change.election(
+      '[...s.votesGranted, m.from]',
+      "[...new Set([...s.votesGranted, m.from.split(':')[0]])]",
+    ),
+  },
 });
 
 export const reported2B = mutantsOf('2B', {

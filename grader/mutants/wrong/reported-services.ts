@@ -93,6 +93,14 @@ export const reported3A = mutantsOf('3A', {
       ),
     ],
   },
+  'keys-are-cleaned-like-paths': {
+    story: `The store joins repeated slashes in a key. A put of "a//b" overwrites the value of "a/b".`,
+    source: 'hashicorp/consul#15933',
+    edits: inService.store(
+      'const { key } = operation;',
+      "const key = operation.key.replaceAll(/[/]+/g, '/');",
+    ),
+  },
   'numbers-begin-again': {
     story: `A client takes its numbers from a pool of 1,024, and then begins again. The session takes its next request for
       an old one, and the call never returns.`,
