@@ -1,5 +1,8 @@
 /** Lab 3A: sessions execute each operation at most once. */
+
 import { Operations } from '../../grader/service/index.ts';
+import { MANY } from '../shared/extremes.ts';
+import { EXTREME_PUTS } from '../shared/service/extreme-data.ts';
 import {
   type ServiceDefaults,
   serviceCluster,
@@ -119,16 +122,27 @@ export const sessions = serviceScenarios(defaults, {
   },
   '3A.13': {
     name: 'long-session',
-    title: 'A session lasts for hundreds of operations, and through a long silence',
-    story: `One client misses a reply and stays away, while forty others come and one of them writes 300 times. The
-      absent client's retry must still be recognized. Nothing limits the sessions in this lab.`,
+    title: 'A session lasts for a thousand operations, and through a long silence',
+    story: `One client misses a reply and stays away. A second one writes 1,030 times, and then misses replies too: to
+      an append, and to a put of each unusual key and value. Then forty others come. Every retry must be recognized, at
+      last that of the absent client. Nothing limits the sessions in this lab.`,
     points: 4,
     seeds: 1,
     play(stage, world) {
-      const [absent, busy] = [stage.regular(), stage.regular()];
+      const [absent, busy, other] = [stage.regular(), stage.regular(), stage.regular()];
       absent.missesReplyTo(append('x', 'a'));
-      stage.regulars(39);
-      for (let count = 1; count <= 300; count++) busy.does(append('y', `${count % 10}`));
+      for (let count = 1; count <= MANY; count++) busy.does(append('y', `${count % 10}`));
+      busy.missesReplyTo(append('y', 'a'));
+      busy.reaches(world.servers);
+      busy.does(get('y'), remove('y'));
+      for (const write of EXTREME_PUTS) {
+        busy.missesReplyTo(write);
+        // A second execution of the put would bring the key back.
+        other.does(get(write.key), remove(write.key));
+        busy.reaches(world.servers);
+        busy.finishes();
+      }
+      stage.regulars(40);
       busy.does(get('x'));
       absent.waits(60_000);
       stage.echoTo(world.servers, stage.sentBy(busy).slice(0, 3));
