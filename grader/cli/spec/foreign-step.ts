@@ -28,7 +28,7 @@ export const CHOICES =
  * `MCNoopFirst` or `BackByOne`.
  */
 const OF_THE_KIT = new RegExp(
-  String.raw`\b(${CHOICES}|VoteCounts|Step|Receive)\s*<-\s*((MC|Wide|Any|Few|No)\1|\1AndLose|MCNoopFirst|BackByOne)\b`,
+  String.raw`\b(${CHOICES}|VoteCounts|Step|Receive)\s*<-\s*((MC|Wide|Story|Any|Few|No)\1|\1AndLose|MCNoopFirst|BackByOne)\b`,
   'g',
 );
 /** Matches every replacement of a choice, including the user's. */

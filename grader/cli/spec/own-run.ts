@@ -163,7 +163,8 @@ function editLines(name: string, extensions: readonly string[]): readonly string
   return reasons.map((reason) => `Your edit of ${name} is not searched in full: ${reason}.`);
 }
 
-async function editsIn(folder: string): Promise<readonly string[]> {
+/** Returns the definitions in a folder's `Raft.tla` that differ from the kit's. */
+export async function editsIn(folder: string): Promise<readonly string[]> {
   const { editedDefinitions } = await import('./counterexample.ts');
   return await editedDefinitions(folder);
 }

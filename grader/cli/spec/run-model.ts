@@ -1,5 +1,6 @@
 /** Runs the kit's own checker on one model, and collects the evidence for its verdict. */
 import { getHeapStatistics } from 'node:v8';
+import { shorterStory } from '../../formal/conformance/shorter-story.ts';
 import { shorterWalk } from '../../formal/conformance/shorter-walk.ts';
 import { checkModel, type Walks } from '../../formal/tla/check/check.ts';
 import type { Model } from '../../formal/tla/check/model.ts';
@@ -8,7 +9,7 @@ import type { Report } from '../../formal/tla/check/search.ts';
 import type { WalkReport } from '../../formal/tla/check/simulate.ts';
 import { needsWalks } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
-import type { Job } from '../../formal/tla/tlc/models.ts';
+import { drawsStories, type Job } from '../../formal/tla/tlc/models.ts';
 import { replayedWalk, withoutChance } from '../../formal/tla/tlc/replay-walk.ts';
 import { ownEvidence } from '../../formal/tla/verdict/own-evidence.ts';
 import type { CheckEvidence, CheckExtent } from '../../formal/tla/verdict/verdict.ts';
@@ -95,6 +96,7 @@ async function shortened(
   if (!('property' in outcome)) return outcome;
   const { variables } = model.machine;
   const load = (one: Job) => loadJob(folder, one, parseCache());
+  if (drawsStories(job)) return await shorterStory(outcome, job, load);
   if (!isOfService(variables) && !isOfDisk(variables))
     return await shorterWalk(model, outcome, job, load);
   // The service and the disk make random choices, which a replay cannot repeat, so it gets a model without them.

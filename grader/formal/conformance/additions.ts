@@ -14,7 +14,7 @@ import { at, field, nameOf } from './values.ts';
 
 /** The variables that get no note: the global ones of `Raft.tla`, and those that the kit's own models add. */
 const KIT_VARIABLES =
-  /^(messages|committed(In)?|budget|lastStep|move|connected|elected|leaderLog|stored|writing|covered|held)$/;
+  /^(messages|committed(In)?|budget|lastStep|move|connected|elected|leaderLog|stored|writing|covered|held|scene|heldBack|themes)$/;
 
 /** Matches a leaf for one of the usual fields of a snapshot, such as `snapshot[s1].lastIncludedTerm = 2`. */
 const USUAL_SNAPSHOT_FIELD = /\.(lastIncluded(Index|Term)|servers|data)\b/;

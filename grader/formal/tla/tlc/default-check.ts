@@ -7,7 +7,7 @@
 
 import { existsSync } from 'node:fs';
 import type { Walks } from '../check/check.ts';
-import { extendedBy, type Job, modelJob, modelNames, moduleReader, specFile } from './models.ts';
+import { drawsStories, extendedBy, type Job, modelJob, modelNames, moduleReader, specFile } from './models.ts';
 
 /** A job of the default check. */
 export interface DefaultJob {
@@ -81,6 +81,15 @@ const EXTENSIONS: readonly Planned[] = [
   'MCChunksLeaders',
 ];
 
+/** The models that draw stories, for first configurations of three, four and five servers. */
+const STORY_MODELS: readonly string[] = ['MCStories3', 'MCStories4', 'MCStories5'];
+
+/** The number of stories that each of them draws with seed 1, 2 and so on. The models take turns. */
+const STORIES_BY_SEED: readonly number[] = [100, 300, 300, 300];
+
+/** The number of states in a drawn story. */
+const STORY_DEPTH = 90;
+
 /** Models that take minutes or hours. They are checked only if they are named. */
 const LONG: readonly string[] = [
   'MCCrash',
@@ -119,7 +128,7 @@ export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> 
   const ordered = [...ORDER, ...EXTENSIONS, ...SERVICE].map(plannedJob);
   // In another specification, a model such as `MCLarge` only shares its name with one of the kit.
   const isOfKit = existsSync(specFile(spec, 'MCRaft.tla'));
-  const leftOut = isOfKit ? [...LONG, BROKEN, ASSUMPTIONS] : [];
+  const leftOut = isOfKit ? [...LONG, ...STORY_MODELS, BROKEN, ASSUMPTIONS] : [];
   const others = models
     .filter((name) => !leftOut.includes(name) && ordered.every(({ model }) => model !== name))
     .map((model) => ({ model, walks: null }));
@@ -136,6 +145,17 @@ export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> 
 export async function raftJobs(spec: string): Promise<readonly DefaultJob[]> {
   const others = [...EXTENSIONS, ...SERVICE].map((row) => plannedJob(row).model);
   return (await defaultJobs(spec)).filter(({ job }) => !others.includes(job.name));
+}
+
+/** Returns the jobs that draw stories. Only the verdict on a changed Raft has them. */
+export async function storyJobs(spec: string): Promise<readonly DefaultJob[]> {
+  const models = (await modelNames(spec)).filter((name) => STORY_MODELS.includes(name));
+  const jobs = await Promise.all(models.map((name) => modelJob(spec, name)));
+  return STORIES_BY_SEED.flatMap((behaviours, at) =>
+    jobs
+      .filter(drawsStories)
+      .map((job) => ({ job, walks: { seed: at + 1, behaviours, depth: STORY_DEPTH } })),
+  );
 }
 
 function plannedJob(row: Planned): { readonly model: string; readonly walks: Walks | null } {

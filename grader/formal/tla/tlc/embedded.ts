@@ -3,7 +3,7 @@ import type { Model } from '../check/model.ts';
 import { loadModel, loadOutline, type ModelFiles } from '../load.ts';
 import type { ModelOutline } from '../verdict/outline.ts';
 import { needsWalks } from './default-check.ts';
-import { type Job, moduleFolders, specFile } from './models.ts';
+import { drawsStories, type Job, moduleFolders, specFile } from './models.ts';
 import { withNewActions } from './new-actions.ts';
 
 /**
@@ -29,7 +29,7 @@ export async function loadJob(
   options: Pick<ModelFiles, 'coverage' | 'kept' | 'stepsOnly'> = {},
 ): Promise<Model> {
   const extended = await withNewActions(spec, job, options.kept);
-  const walksWithNewActions = extended !== job && needsWalks(job);
+  const walksWithNewActions = extended !== job && needsWalks(job) && !drawsStories(job);
   const config = extended.config + (walksWithNewActions ? IN_EVERY_STATE : '') + aliasOf(job);
   return await loadModel({ ...filesOf(spec, { ...extended, config }), ...options });
 }

@@ -116,7 +116,7 @@ export async function modelJob(spec: string, model: string): Promise<Job> {
 }
 
 /** The modules in which the kit defines a specification with random steps. */
-const WIDE_MODULES = ['MCWide', 'MCSteadyWide', 'MCDiskWide', 'MCServiceWide', 'MCIdealLogWide'];
+const WIDE_MODULES = ['MCWide', 'MCSteadyWide', 'MCDiskWide', 'MCServiceWide', 'MCIdealLogWide', 'Stories'];
 
 /** Sets `isWide` if a job's SPECIFICATION is one of the kit's with random steps. */
 export function withWidth(spec: string, job: Job): Job {
@@ -129,6 +129,11 @@ export function withWidth(spec: string, job: Job): Job {
   // A user's module can have the same name as one of the kit's.
   const isRandom = texts.some((text) => text.includes('RandomElement('));
   return isDefinedThere && isRandom ? { ...job, isWide: true } : job;
+}
+
+/** True if a job draws stories, with the specification of `Stories.tla`. */
+export function drawsStories({ config, isWide }: Job): boolean {
+  return isWide === true && /^SPECIFICATION StorySpec\b/m.test(config);
 }
 
 export type ReadModule = (name: string) => string;
