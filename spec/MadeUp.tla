@@ -3,7 +3,7 @@
 (* Made-up inputs for MCRules: one server, and one thing that happens to   *)
 (* it. An input need not be reachable. It only has what a rule may rely    *)
 (* on: terms rise along a log, logs match up to a shared entry, and a      *)
-(* leader has all committed entries.                                       *)
+(* leader has all committed entries, and all entries of its term.          *)
 (*                                                                         *)
 (* The choices are pseudo-random, so every checker sees the same inputs.   *)
 (***************************************************************************)
@@ -158,8 +158,11 @@ MadeUpMessage(s, shared, mine, theirs) ==
     LET now   == s.currentTerm
         older == now - Smaller(Gap(60), now - 1)
         newer == now + Gap(60)
-        term  == Larger(Pick(62, <<older, older, now, now, now, now, newer, IF IsRequest THEN newer ELSE now>>),
+        drawn == Larger(Pick(62, <<older, older, now, now, now, now, newer, IF IsRequest THEN newer ELSE now>>),
                         EndTerm(theirs) + (IF FromLeader THEN 0 ELSE 1))
+        \* A leader has every entry of its term (LeaderHoldsItsTerm).
+        term  == IF FromLeader /\ \E n \in Len(shared) + 1 .. Len(mine) : mine[n].term = drawn
+                 THEN drawn + 1 ELSE drawn
         prev  == IF OneIn(63, 3) THEN Between(64, Len(shared), Len(theirs)) ELSE Between(64, 0, Len(shared))
         done  == IF OneIn(66, 4) THEN Between(65, 0, s.commitIndex)
                  ELSE Between(65, Pick(70, <<s.commitIndex, Len(shared)>>), Len(theirs))

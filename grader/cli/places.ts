@@ -20,7 +20,7 @@ export const LAUNCHER: string = IS_PACKAGE ? join(ROOT, '../grader/cli/raft-lab.
 export const FROM_SOURCES: string = join(ROOT, 'grader/cli/from-sources.mjs');
 
 /** The kinds of task that `entries/task-worker.ts` serves. */
-export type TaskKind = 'models' | 'mistakes' | 'conformance' | 'trials';
+export type TaskKind = 'models' | 'opinions' | 'mistakes' | 'conformance' | 'trials';
 
 /** The arguments with which Node.js starts a process for such tasks. */
 export function taskWorkerArgs(kind: TaskKind): readonly string[] {

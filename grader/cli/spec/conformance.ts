@@ -110,6 +110,7 @@ function judgeComparison({ states, difference }: ConformanceResult, folder: stri
       checked: [CLAIM],
       missedGoals: [],
       warnings: [],
+      doubts: [],
     },
   );
 }

@@ -7,14 +7,22 @@ import type { ObservedRun } from '../../formal/tla/tlc/evidence.ts';
 import { leftToTlc, watched } from '../../formal/tla/tlc/goals.ts';
 import { initialStatesJob } from '../../formal/tla/tlc/initial-states.ts';
 import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
+import { askVersion, hasBug, livenessOptions } from '../../formal/tla/tlc/known-bugs.ts';
 import type { Job } from '../../formal/tla/tlc/models.ts';
 import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
-import { behavioursPerWorker, removeRun, runTlc, TLC_DEPTH } from '../../formal/tla/tlc/run.ts';
+import {
+  behavioursPerWorker,
+  type RunOptions,
+  removeRun,
+  runTlc,
+  TLC_DEPTH,
+} from '../../formal/tla/tlc/run.ts';
 import type { CheckExtent, CheckRequest } from '../../formal/tla/verdict/verdict.ts';
 import { UsageError } from '../command-line.ts';
 import { print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import type { ModelSelection } from './model-names.ts';
+import { findDoubts } from './tlc-doubts.ts';
 
 /** The options of `raft-lab spec tlc`. */
 export interface TlcOptions extends ModelSelection {
@@ -59,9 +67,10 @@ export function tlcExtent(job: Job, options: TlcOptions): CheckExtent {
 /** Runs TLC on a job. Unless TLC is distributed, it also watches the goals of the model. */
 export async function observeTlc(
   written: Job,
-  { folder, model, extent }: CheckRequest,
+  request: CheckRequest,
   options: TlcOptions & { readonly jar: string },
 ): Promise<ObservedRun & { readonly coverage?: Coverage }> {
+  const { folder, model, extent } = request;
   const { jar, workers, coverage = false, address, port } = options;
   const manner = { jar, workers, onProgress: printProgress };
   const extended = (await withNewActions(folder, written).catch(leftToTlc)) ?? written;
@@ -79,13 +88,36 @@ export async function observeTlc(
     const run = await runDistributed(folder, OUT, extended, { ...manner, address, port, onNews });
     return { run, missedGoals: [], hasCheckedInitials: true };
   }
-  const run = await runTlc(folder, OUT, job, { ...manner, ...walks, coverage });
+  const hasLiveness = model.properties.some(({ about }) => about.includes('liveness'));
+  const safeManner = {
+    ...manner,
+    ...walks,
+    ...(hasLiveness && (await livenessManner(options, extent))),
+  };
+  const run = await runTlc(folder, OUT, job, { ...safeManner, coverage });
+  const rerun = (other: Job) => runTlc(folder, OUT, other, safeManner);
   return {
     run,
+    doubts: await findDoubts({ job, request, run, hasLiveness }, rerun),
     missedGoals: missed(run.output),
     hasCheckedInitials: !walks || hasInitials,
     ...(coverage && { coverage: coverageOf(run.output, allows) }),
   };
+}
+
+/** Returns the options with which the jar's TLC avoids its known bugs in a check of liveness. */
+async function livenessManner(
+  { jar, workers }: Pick<RunOptions, 'jar' | 'workers'>,
+  extent: CheckExtent,
+): Promise<Pick<RunOptions, 'workers' | 'javaOptions'>> {
+  const version = await askVersion(jar);
+  const isWalk = extent.kind === 'walks';
+  const javaOptions = livenessOptions(version, isWalk);
+  // The other code for walks builds its graph as a search does, and all workers would share it.
+  const needsOneWorker = hasBug(version, isWalk ? 'livenessInWalks' : 'livenessWithWorkers');
+  if (workers === 1 || !needsOneWorker) return { workers, javaOptions };
+  print([`      ${version} checks liveness reliably only with one worker, so it gets one.`]);
+  return { workers: 1, javaOptions };
 }
 
 function printProgress({ generated, distinct, queued, depth }: StateCounts): void {

@@ -156,8 +156,16 @@ class StoryReplayer {
       if (n < start + count || before === undefined || now === undefined) continue;
       const wantedStep = stepIn(now, variable(after, 'lastStep'), standIns, sendsWholeLog);
       const wantedSends = sentIn(before, after);
-      const next = this.#successors([...Object.values(now), wantedStep, set(wantedSends), sendsWholeLog])
-        .map((state) => ({ state, distance: distance({ before, after }, { before: now, after: state }) }))
+      const next = this.#successors([
+        ...Object.values(now),
+        wantedStep,
+        set(wantedSends),
+        sendsWholeLog,
+      ])
+        .map((state) => ({
+          state,
+          distance: distance({ before, after }, { before: now, after: state }),
+        }))
         .sort((one, other) => one.distance - other.distance)[0]?.state;
       if (next === undefined) continue;
       for (const message of wantedSends) {
@@ -220,7 +228,9 @@ function stepIn(
   if (!isDelivery) return step;
   const [wanted, inFlight] = [standIns.get(oldInput) ?? oldInput, messagesIn(state)];
   const needsOther = takesAny && !inFlight.includes(wanted);
-  const other = needsOther ? inFlight.findLast((message) => isSameRoute(message, wanted)) : undefined;
+  const other = needsOther
+    ? inFlight.findLast((message) => isSameRoute(message, wanted))
+    : undefined;
   const [action, server] = [field(step, 'action'), field(step, 'server')];
   return record({ action, server, input: other ?? wanted });
 }
@@ -235,9 +245,13 @@ function isSameRoute(one: Value, other: Value): boolean {
  */
 function distance(old: StoryStep, replayed: StoryStep): number {
   const changes = ({ before, after }: StoryStep, name: string) => before[name] !== after[name];
-  const growth = ({ before, after }: StoryStep) => messagesIn(after).length - messagesIn(before).length;
+  const growth = ({ before, after }: StoryStep) =>
+    messagesIn(after).length - messagesIn(before).length;
   const names = Object.keys(old.after);
-  const [oldSends, sends] = [sentIn(old.before, old.after), sentIn(replayed.before, replayed.after)];
+  const [oldSends, sends] = [
+    sentIn(old.before, old.after),
+    sentIn(replayed.before, replayed.after),
+  ];
   const differences =
     names.filter((name) => changes(old, name) !== changes(replayed, name)).length +
     oldSends.filter((message) => !sends.some((sent) => isSameRoute(sent, message))).length +

@@ -62,6 +62,9 @@ export class ValueError extends Error {
   }
 }
 
+/** An ASSUME is false. */
+export class AssumptionError extends ValueError {}
+
 /** A table of a specification, such as `steps.json`, cannot be read. The message names the file and the place. */
 export class TableError extends Error {}
 

@@ -47,7 +47,7 @@ export function partsOf(compiler: Compiler, formula: Formula): FormulaPart[] {
 }
 
 /** True if a formula is about more than the first state. */
-function isTemporal(compiler: Compiler, formula: Formula): boolean {
+export function isTemporal(compiler: Compiler, formula: Formula): boolean {
   return mentions(compiler, formula, ['always', 'fairness', 'temporal']);
 }
 

@@ -167,6 +167,9 @@ function updateOf(compiler: Compiler, { path, value, at }: Update, env: Env): Co
   const register = machine.register();
   const scope = env.scope.with('@', { kind: 'register', register });
   const fresh = compiler.value(value, { ...env, scope });
+  const noteIdle = (): void => {
+    machine.idleExcept ??= at;
+  };
   const change = (old: string, depth: number): string => {
     const key = keys[depth];
     // At the end of the path, `@` gets the old value, and the new one is evaluated.
@@ -179,7 +182,7 @@ function updateOf(compiler: Compiler, { path, value, at }: Update, env: Env): Co
     return (
       `(${func} = func(${old}, ${program.constant(at)}), ` +
       `${place} = ${find}(${func}, ${key.text}, ${program.constant(path[depth]?.at)}), ` +
-      `${place} < 0 ? ${func} : funcWith(${func}, ${place}, ${changed}))`
+      `${place} < 0 ? (${program.constant(noteIdle)}(), ${func}) : funcWith(${func}, ${place}, ${changed}))`
     );
   };
   return { parts: [...keys, hideOwnRegisters(fresh, register)], change };

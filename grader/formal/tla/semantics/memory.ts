@@ -4,6 +4,7 @@
  * Each bound variable, parameter and LET definition gets its own register when it is compiled. A search therefore looks
  * up no names. Compiled code holds references to the arrays, so they are never replaced.
  */
+import type { Place } from '../error.ts';
 import type { Result, Value } from '../values/value.ts';
 
 export class Memory {
@@ -21,6 +22,8 @@ export class Memory {
   readonly kept = new Map<Value, Value>();
   /** The source of RandomElement: returns an integer from 0 to `below - 1`. Only random walks have one. */
   random: ((below: number) => number) | null = null;
+  /** The place of the first EXCEPT that has changed nothing, because its key was outside the domain. */
+  idleExcept: Place | null = null;
   /** The names of the variables, in the order of the two arrays. */
   readonly variables: readonly string[];
 

@@ -150,7 +150,8 @@ export class Elaboration {
         return;
       case 'assume':
         checkExpression(unit.body, scope, this.#refuse);
-        this.assumptions.push({ body: unit.body, scope });
+        // As in TLC, an AXIOM is never evaluated.
+        if (!unit.isAxiom) this.assumptions.push({ body: unit.body, scope });
         return;
       case 'module':
         this.#inner.set(unit.module.name, { module: unit.module, around: scope });

@@ -133,7 +133,7 @@ export type Unit =
   | Instance
   | ({ readonly type: 'constants' | 'recursive'; readonly params: readonly Param[] } & Placed)
   | ({ readonly type: 'variables'; readonly names: readonly string[] } & Placed)
-  | ({ readonly type: 'assume'; readonly body: Expr } & Placed)
+  | ({ readonly type: 'assume'; readonly body: Expr; readonly isAxiom: boolean } & Placed)
   | ({ readonly type: 'theorem'; readonly body: Expr } & Placed)
   | ({ readonly type: 'module'; readonly module: Module } & Placed);
 

@@ -111,6 +111,17 @@ export function plainConfig(text: string, file: string): string {
   return lines.map((tokens) => `${tokens.join(' ')}\n`).join('');
 }
 
+/** Returns the tokens of a configuration without its invariants, properties and postconditions. */
+export function withoutClaims(text: string, file: string): string {
+  let isClaim = false;
+  const kept: string[] = [];
+  for (const { text: token } of tokensOf(text, file)) {
+    if (isKeyword(token)) isClaim = /^(INVARIANT|PROPERT|POSTCONDITION)/.test(token);
+    if (!isClaim) kept.push(token);
+  }
+  return kept.join(' ');
+}
+
 /** A name has a letter, as in TLA+. */
 const NAME = /^\w*[A-Za-z]\w*$/;
 
@@ -294,6 +305,9 @@ class ConfigReader {
     const { text, at } = this.#take();
     if (/^-?\d+$/.test(text)) return { type: 'number', value: Number(text) };
     if (text === '"') throw specError(at, 'this string does not end in its line; close it with "');
+    // Older releases of TLC keep the backslash, and so check another string. Newer ones refuse it.
+    if (text.startsWith('"') && text.includes('\\'))
+      throw specError(at, 'a string cannot contain \\ here; define it in the module, and use <-');
     if (text.startsWith('"')) return { type: 'string', value: text.slice(1, -1) };
     if (text === 'TRUE' || text === 'FALSE') return { type: 'boolean', value: text === 'TRUE' };
     if (/^\w+$/.test(text)) return { type: 'model', value: text };

@@ -140,7 +140,8 @@ function unitsOf(tree: Tree, { local = false }: { readonly local?: boolean } = {
       return [{ type: 'variables', names: tree.parts.map(({ text }) => text), at: tree.at }];
     case 'assumption': {
       const body = expressionOf(tree.part(-1), letUnits);
-      return [...namedFormula(tree, body), { type: 'assume', body, at: tree.at }];
+      const isAxiom = tree.text.startsWith('AXIOM');
+      return [...namedFormula(tree, body), { type: 'assume', body, isAxiom, at: tree.at }];
     }
     case 'theorem': {
       const statement = tree.field('statement');

@@ -7,7 +7,15 @@
 
 import { existsSync } from 'node:fs';
 import type { Walks } from '../check/check.ts';
-import { drawsStories, extendedBy, type Job, modelJob, modelNames, moduleReader, specFile } from './models.ts';
+import {
+  drawsStories,
+  extendedBy,
+  type Job,
+  modelJob,
+  modelNames,
+  moduleReader,
+  specFile,
+} from './models.ts';
 
 /** A job of the default check. */
 export interface DefaultJob {

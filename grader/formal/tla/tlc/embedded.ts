@@ -37,12 +37,18 @@ export async function loadJob(
 /**
  * Reads what a job asks for, as its configuration is written.
  *
- * @throws SpecError if a module has a syntax error, or if the configuration has an entry without effect.
+ * @throws SpecError if a module has a syntax error, if the configuration has an entry without effect,
+ *   or if the translation of a PlusCal algorithm is out of date.
  */
-export function jobOutline(spec: string, job: Job): Promise<ModelOutline> {
+export async function jobOutline(spec: string, job: Job): Promise<ModelOutline> {
   // The folder in which the parsed modules are cached.
   const kept = process.env['RAFT_LAB_BUILT'];
-  return loadOutline({ ...filesOf(spec, job), ...(kept !== undefined && { kept }) });
+  const outline = await loadOutline({ ...filesOf(spec, job), ...(kept !== undefined && { kept }) });
+  for (const module of outline.translations) {
+    const { refuseOldTranslation } = await import('./translation.ts');
+    await refuseOldTranslation(module);
+  }
+  return outline;
 }
 
 function filesOf(spec: string, { name, root, config, modules = {} }: Job): ModelFiles {

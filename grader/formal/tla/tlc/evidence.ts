@@ -1,6 +1,6 @@
 /** Turns a run of TLC into evidence for the verdict. */
 import type { ListedProperty } from '../verdict/outline.ts';
-import type { CheckEvidence, CheckRequest } from '../verdict/verdict.ts';
+import type { CheckDoubt, CheckEvidence, CheckRequest } from '../verdict/verdict.ts';
 import { warningsOf } from './messages.ts';
 import type { TlcRun } from './run.ts';
 
@@ -10,12 +10,13 @@ export interface ObservedRun {
   readonly missedGoals: readonly string[];
   /** True if a search has checked the initial states. TLC's random walks skip that part of a property. */
   readonly hasCheckedInitials: boolean;
+  readonly doubts?: readonly CheckDoubt[];
 }
 
 /** Returns the evidence of TLC. TLC does not list the properties that it has checked, so they follow from its mode. */
 export function tlcEvidence(
   { model, extent }: CheckRequest,
-  { run: { ending, counts, output }, missedGoals, hasCheckedInitials }: ObservedRun,
+  { run: { ending, counts, output }, missedGoals, hasCheckedInitials, doubts = [] }: ObservedRun,
 ): CheckEvidence {
   const skipped: ListedProperty['about'] = [
     ...(hasCheckedInitials ? [] : (['initial'] as const)),
@@ -36,5 +37,6 @@ export function tlcEvidence(
       .map(({ name }) => name),
     missedGoals,
     warnings: warningsOf(output).doubtful,
+    doubts,
   };
 }

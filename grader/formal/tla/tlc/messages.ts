@@ -71,10 +71,14 @@ const ROUTINE = [
   /^\s*$/,
 ];
 
+/** Matches the statistics of a check of liveness. Maven's build prints `%n` in place of some line feeds. */
+export const STATISTICS = /^=+(%n|\r?\n)=?Histogram.*found during liveness checking\.$/ms;
+
 /** Returns the lines outside the messages: the parser's errors, the output of `Print`, and Java's own complaints. */
 export function unmarkedLines(output: string): readonly string[] {
   return output
     .replace(MESSAGE, '')
+    .replace(STATISTICS, '')
     .split(/\r?\n/)
     .filter((line) => !ROUTINE.some((pattern) => pattern.test(line)));
 }

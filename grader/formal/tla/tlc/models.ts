@@ -116,7 +116,14 @@ export async function modelJob(spec: string, model: string): Promise<Job> {
 }
 
 /** The modules in which the kit defines a specification with random steps. */
-const WIDE_MODULES = ['MCWide', 'MCSteadyWide', 'MCDiskWide', 'MCServiceWide', 'MCIdealLogWide', 'Stories'];
+const WIDE_MODULES = [
+  'MCWide',
+  'MCSteadyWide',
+  'MCDiskWide',
+  'MCServiceWide',
+  'MCIdealLogWide',
+  'Stories',
+];
 
 /** Sets `isWide` if a job's SPECIFICATION is one of the kit's with random steps. */
 export function withWidth(spec: string, job: Job): Job {

@@ -16,6 +16,8 @@ export interface RunOptions {
   /** The number of states in a random behaviour. */
   readonly depth?: number;
   readonly coverage?: boolean;
+  /** Further options of Java. */
+  readonly javaOptions?: readonly string[];
   readonly onProgress?: (counts: StateCounts) => void;
 }
 
@@ -113,6 +115,7 @@ export function javaArguments(job: Job, options: RunOptions): readonly string[] 
   const each = behaviours === undefined ? null : behavioursPerWorker(behaviours, workers);
   return [
     ...JAVA_OPTIONS,
+    ...(options.javaOptions ?? []),
     ...['-cp', resolve(jar), 'tlc2.TLC'],
     ...['-tool', '-workers', String(workers), '-metadir', 'states'],
     ...(each === null ? [] : ['-simulate', `num=${each}`, '-depth', `${depth}`]),

@@ -24,6 +24,8 @@ export interface ListedProperty {
    * the check.
    */
   readonly about: readonly ('initial' | 'invariant' | 'step' | 'liveness' | 'end')[];
+  /** The definition that is checked in its place, after `Name <- Definition`. */
+  readonly replacedBy?: string;
 }
 
 export interface ModelOutline {
@@ -40,6 +42,10 @@ export interface ModelOutline {
   readonly isRandom: boolean;
   /** True if a formula can end TLC's run, with `TLCSet("exit", TRUE)`. */
   readonly canExit: boolean;
+  /** True if the SPECIFICATION may rule out a behaviour that stutters forever. */
+  readonly hasFairness: boolean;
+  /** The modules that contain a PlusCal algorithm and its translation. */
+  readonly translations: readonly Module[];
 }
 
 /** @throws SpecError with each entry of the configuration that has no effect. */
@@ -163,14 +169,16 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
   const behaviour = behaviourIn(config);
   const entries = (keyword: string, formulas: readonly (ConfigName | null)[]): string[] =>
     formulas.flatMap((named) => (named === null ? [] : `${keyword} ${named.name}`));
+  const listed = ({ name }: ConfigName, about: ListedProperty['about']): ListedProperty => {
+    const to = config.constants.findLast((entry) => entry.name === name)?.to;
+    return { name, about, ...(to && 'definition' in to && { replacedBy: to.definition }) };
+  };
+  const specification = config.specification && formulaOf(config.specification);
   return {
     properties: [
-      ...invariants.map(({ name }): ListedProperty => ({ name, about: ['invariant'] })),
-      ...properties.map((named) => ({
-        name: named.name,
-        about: subjectsOf(compiler, formulaOf(named)),
-      })),
-      ...postconditions.map(({ name }): ListedProperty => ({ name, about: ['end'] })),
+      ...invariants.map((named) => listed(named, ['invariant'])),
+      ...properties.map((named) => listed(named, subjectsOf(compiler, formulaOf(named)))),
+      ...postconditions.map((named) => listed(named, ['end'])),
     ],
     hasStates: behaviour.length > 0,
     hasAssumptions,
@@ -184,8 +192,12 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
     ],
     isRandom: anyHas([...behaviour, ...constraintsIn(config)], isRandomChoice),
     canExit: anyHas([...behaviour, ...constraintsIn(config), ...invariants, ...properties], isExit),
+    hasFairness: specification !== null && subjectsOf(compiler, specification).includes('liveness'),
+    translations: names.modules.filter(({ text }) => TRANSLATION.test(text)),
   };
 }
+
+const TRANSLATION = /^(?=.*--(fair\s+)?algorithm\b).*\bBEGIN TRANSLATION\b/s;
 
 function behaviourIn({ specification, init, next }: TlcConfig): ConfigName[] {
   return [specification, init, next].filter((named) => named !== null);

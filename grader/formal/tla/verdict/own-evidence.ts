@@ -7,6 +7,7 @@ import { type CheckEvidence, DEADLOCK } from './verdict.ts';
 
 export function ownEvidence(model: Model, report: Report | WalkReport): CheckEvidence {
   const { outcome } = report;
+  const { idleExcept } = model.machine;
   const compiled = [...model.invariants, ...model.steps, ...model.initials].map(({ name }) => name);
   const size =
     'counts' in report
@@ -18,6 +19,7 @@ export function ownEvidence(model: Model, report: Report | WalkReport): CheckEvi
     checked: compiled.filter((name) => !model.unchecked.includes(name)),
     missedGoals: outcome.kind === 'vacuous' ? outcome.missed : [],
     warnings: [],
+    doubts: idleExcept === null ? [] : [{ kind: 'idle except', at: idleExcept }],
   };
 }
 

@@ -1,5 +1,7 @@
 /** Puts a verdict into words: what a check has covered, or why it has not passed. */
+import { placeText } from '../error.ts';
 import { vacuousLine } from '../report.ts';
+import type { ListedProperty } from './outline.ts';
 import type { CheckGap, CheckRequest, CheckVerdict } from './verdict.ts';
 
 /** A longer list of properties is only counted. */
@@ -7,7 +9,8 @@ const NAMES_MAX = 4;
 
 /** Says what a check has covered, and names its folder. */
 export function coveredLine(request: CheckRequest): string {
-  const { folder, model } = request;
+  const { model } = request;
+  const folder = describeFolder(request.folder);
   if (!model.hasStates) return `Checked in ${folder}: only the assumptions.`;
   const restricted = model.restrictions.length > 0 ? `, under ${listed(model.restrictions)}` : '';
   return `Checked in ${folder}: ${describeClaims(request)}, in ${describeExtent(request)}${restricted}.`;
@@ -15,18 +18,32 @@ export function coveredLine(request: CheckRequest): string {
 
 /** Names the folder of a check that has not found all properties true. */
 export function folderLine({ folder }: Pick<CheckRequest, 'folder'>): string {
-  return `Checked in ${folder}.`;
+  return `Checked in ${describeFolder(folder)}.`;
+}
+
+/** A path that ends with a dot would run into the full stop after it. */
+function describeFolder(folder: string): string {
+  if (folder === '.') return 'the current folder';
+  return folder.endsWith('.') ? `"${folder}"` : folder;
 }
 
 function describeClaims({ model, leftOut = [] }: CheckRequest): string {
-  const all = model.properties.map(({ name }) => name).filter((name) => !leftOut.includes(name));
-  const names = [...new Set(all)];
+  const checked = model.properties.filter(({ name }) => !leftOut.includes(name));
+  const names = [...new Set(checked.map(describeProperty))];
+  const replaced = checked
+    .filter(({ replacedBy }) => replacedBy !== undefined)
+    .map(describeProperty);
+  const counted = `${names.length} properties${replaced.length > 0 ? ` (${replaced.join(', ')})` : ''}`;
   const claims = [
-    ...(names.length > NAMES_MAX ? [`${names.length} properties`] : names),
+    ...(names.length > NAMES_MAX ? [counted] : names),
     ...(model.hasAssertions ? ['the assertions'] : []),
     ...(model.checksDeadlock ? ['freedom from deadlock'] : []),
   ];
   return names.length === 0 ? `only ${listed(claims)}` : listed(claims);
+}
+
+function describeProperty({ name, replacedBy }: ListedProperty): string {
+  return replacedBy === undefined ? name : `${replacedBy} in place of ${name}`;
 }
 
 function describeExtent({ model, extent }: CheckRequest): string {
@@ -84,6 +101,28 @@ function describeGap(gap: CheckGap): readonly string[] {
       return [`Not checked: ${gap.properties.join(', ')}.`];
     case 'missed goals':
       return [vacuousLine(gap.goals)];
+    case 'idle except':
+      return [
+        `${placeText(gap.at)}: this EXCEPT changes nothing, because its key is outside the domain. The result does not count until you correct the key, or add a guard.`,
+      ];
+    case 'no fair behaviour':
+      return [
+        'TLC found no fair behaviour, so every liveness property would hold. Some behaviour must satisfy the fairness conditions without leaving the CONSTRAINT. Put the limit into a guard of the action, or weaken the fairness. Random walks can also be too short to find one.',
+      ];
+    case 'fairness unknown':
+      return [
+        'A pass of liveness needs a fair behaviour, but the search for one has failed:',
+        ...gap.error.split('\n'),
+      ];
+    case 'component':
+      return [
+        `${gap.tlc} can overlook a violation of liveness among exactly ${gap.states} states that all reach each other, as in this model. Change a constant, or set TLA2TOOLS_JAR to a build of TLC from December 2026 or later.`,
+      ];
+    case 'contradicted':
+      return [
+        `${gap.tlc} has found no error, but it evaluates some expressions wrongly. The kit's own checker finds one:`,
+        gap.failure,
+      ];
     case 'warning':
       return [
         'The result does not count until you remove the cause of this warning of TLC:',

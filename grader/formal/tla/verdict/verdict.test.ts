@@ -14,6 +14,7 @@ const EVIDENCE: CheckEvidence = {
   checked: ['Rises'],
   missedGoals: [],
   warnings: [],
+  doubts: [],
 };
 const walks = (behaviours: number, needsGoals: boolean) =>
   ({ extent: { kind: 'walks', behaviours, depth: 9, needsGoals } }) as const;
@@ -25,6 +26,7 @@ it.each<[Partial<CheckRequest>, Partial<CheckEvidence>, string[]]>([
   [{}, { states: 0 }, ['no states']],
   [{}, { queued: 1 }, ['queue']],
   [{}, { warnings: ['Careful'] }, ['warning']],
+  [{}, { doubts: [{ kind: 'no fair behaviour' }] }, ['no fair behaviour']],
   [{}, { checked: [] }, ['unchecked']],
   [{ leftOut: ['Rises'] }, { checked: [] }, []],
   [walks(4, false), {}, ['few walks']],

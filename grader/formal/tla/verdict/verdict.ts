@@ -5,6 +5,7 @@
  * a check passes only if its evidence covers all that was requested.
  */
 import type { Walks } from '../check/check.ts';
+import type { Place } from '../error.ts';
 import type { ModelOutline } from './outline.ts';
 
 /** The name of the violated property after a deadlock. */
@@ -52,10 +53,25 @@ export interface CheckEvidence {
   readonly missedGoals: readonly string[];
   /** The checker's warnings, except those that are known to be harmless. */
   readonly warnings: readonly string[];
+  readonly doubts: readonly CheckDoubt[];
 }
+
+/** A reason to distrust a check that has ended without a violation. */
+export type CheckDoubt =
+  /** An EXCEPT had a key outside the domain. TLC warns of that, too. */
+  | { readonly kind: 'idle except'; readonly at: Place }
+  /** The model has no behaviour that satisfies its fairness conditions, so each liveness property holds. */
+  | { readonly kind: 'no fair behaviour' }
+  /** An error has ended TLC's search for a fair behaviour. */
+  | { readonly kind: 'fairness unknown'; readonly error: string }
+  /** This TLC can overlook a violation of liveness in a component of the state graph with this many states. */
+  | { readonly kind: 'component'; readonly tlc: string; readonly states: number }
+  /** The kit's own checker has found a failure where TLC has not. */
+  | { readonly kind: 'contradicted'; readonly tlc: string; readonly failure: string };
 
 /** A reason why a check has not passed. */
 export type CheckGap =
+  | CheckDoubt
   /** The checker has found a violation or an error, or has reached a limit. Its own report tells the details. */
   | { readonly kind: 'reported' }
   /** A weakening has not violated its property. */
@@ -86,6 +102,8 @@ export function outlineOfSteps(claim: string): ModelOutline {
     restrictions: [],
     isRandom: false,
     canExit: false,
+    hasFairness: false,
+    translations: [],
   };
 }
 
@@ -108,6 +126,7 @@ function findGaps(request: CheckRequest, evidence: CheckEvidence): readonly Chec
     ...gapsInStates(request, evidence),
     ...gapsInProperties(request, evidence),
     ...evidence.warnings.map((text): CheckGap => ({ kind: 'warning', text })),
+    ...evidence.doubts,
   ];
 }
 
