@@ -44,6 +44,24 @@ const IDEAS = {
   ],
   // Unsafe: the same without those two rules.
   'any-term': ANY_TERM,
+  // Unsafe: while no change is under way, half of the servers may commit.
+  'half-commits': [
+    [
+      'IsQuorum(Holders(i, s, n), Configuration(s)) /\\ OfOwnTerm(s, n)}',
+      String.raw`/\ OfOwnTerm(s, n)
+        /\ \/ IsQuorum(Holders(i, s, n), Configuration(s))
+           \/ /\ \A c \in ConfigIndexes(s) : c <= s.commitIndex
+              /\ 2 * Cardinality(Holders(i, s, n) \cap Configuration(s)) >= Cardinality(Configuration(s))}`,
+    ],
+  ],
+  // Safe, by Log Matching: a follower that rejects a request still commits an entry of the leader's term.
+  'refusal-commits': [
+    [
+      'AfterRefusal(s, m) == s',
+      String.raw`AfterRefusal(s, m) ==
+    IF HasEntry(s, m.leaderCommit) /\ TermAt(s, m.leaderCommit) = m.term THEN CommitTo(s, m.leaderCommit) ELSE s`,
+    ],
+  ],
   // Safe: a follower must acknowledge all that it knows to be committed, which the paper's does not.
   'highest-reply': [['last .. Max({last, s.commitIndex})', '{Max({last, s.commitIndex})}']],
   // Unsafe: it may acknowledge a snapshot that it needs, and not install it.

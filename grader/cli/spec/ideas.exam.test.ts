@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { definition, edited, raft, read } from '../../formal/tla/tlc/default-check.test-helper.ts';
-import { defaultJobs, raftJobs } from '../../formal/tla/tlc/default-check.ts';
+import { defaultJobs, raftJobs, storyJobs } from '../../formal/tla/tlc/default-check.ts';
 import { readWeakenings, type Weakening } from '../../formal/tla/tlc/models.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
@@ -24,7 +24,12 @@ function copyWith(file: string, text: string): string {
 const checker = checkerProcess<object, Checked>('models');
 afterAll(() => checker.close());
 
-async function verdictOn(text: string, jobsOf = raftJobs): Promise<string> {
+const withStories: typeof raftJobs = async (folder) => [
+  ...(await raftJobs(folder)),
+  ...(await storyJobs(folder)),
+];
+
+async function verdictOn(text: string, jobsOf = withStories): Promise<string> {
   const folder = copyWith('Raft.tla', text);
   const options = { folder, states: 1_000_000, seed: 1, behaviours: 1, depth: 1 };
   const lines = await figure3Verdict(
@@ -107,6 +112,7 @@ const safe = Object.entries({
   ),
   'highest-reply': raftWith('highest-reply'),
   yield: raftWith('yield'),
+  'refusal-commits': raftWith('refusal-commits'),
   'vote-commit': raftWith('vote-commit'),
   'known-leader': raftWith('known-leader'),
 });
@@ -131,6 +137,18 @@ it.each(shard([1, 2, 3, 4, 5], []))('the idea vote-hint is unsafe with seed %i',
       .map(({ job, walks }) => ({ job, walks: walks && { ...walks, seed } }));
   expect(await verdictOn(raftWith('vote-hint'), firstWalks)).toContain(PLAIN_UNSAFE);
 });
+
+it.each(shard([1, 2, 3, 4, 5], []))(
+  'drawn stories call half-commits unsafe with seed %i',
+  async (seed) => {
+    const reseeded: typeof raftJobs = async (folder) =>
+      (await storyJobs(folder)).map(({ job, walks }) => ({
+        job,
+        walks: walks && { ...walks, seed: 100 * seed + walks.seed },
+      }));
+    expect(await verdictOn(raftWith('half-commits'), reseeded)).toContain(PLAIN_UNSAFE);
+  },
+);
 
 it.each(shard(['follower-commit'] as const, []))(
   '%s is unsafe only with a slow disk',

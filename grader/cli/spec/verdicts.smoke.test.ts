@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { raftLab } from '../../testing/run.test-helper.ts';
+import { expectSharedVerdict, SHARED_VERDICTS } from './one-verdict.test-helper.ts';
 import { expectHonestVerdicts, SLIPS, toys, writeToy } from './toy-models.test-helper.ts';
 
 const upTo = (max: number) => fc.integer({ min: 1, max }).map(String);
@@ -86,4 +87,19 @@ it.each([
 ])('spec %s is refused', async (line, said) => {
   const { code, text } = await raftLab('spec', ...line.split(' '));
   expect([code, text]).toEqual([2, expect.stringContaining(said)]);
+});
+
+it.for(SHARED_VERDICTS)('the verdict on $what is that of TLC', async (shared) => {
+  await expectSharedVerdict(shared, []);
+});
+
+it.for([
+  [String.raw`\A n \in 4..5 : [][x' <= n]_x`, 0, 'Each and freedom from deadlock'],
+  [String.raw`\A n \in 3..5 : [][x' <= n]_x`, 1, 'Each does not hold'],
+  [String.raw`\A n \in {x} : [](x = n)`, 1, 'Not checked: Each'],
+  [String.raw`\A n \in 5..6 : [](x < n) /\ <>(x = n)`, 1, 'Not checked: Each'],
+] as const)('the property %s gives the exit code %i', async ([formula, expected, said]) => {
+  const { file } = writeToy(`${STEPS} PROPERTY Each`, `Each == ${formula}`);
+  const { code, text } = await raftLab('spec', file);
+  expect([code, text]).toEqual([expected, expect.stringContaining(said)]);
 });

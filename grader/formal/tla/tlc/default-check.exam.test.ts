@@ -12,7 +12,7 @@ import { safetyWeakenings } from './weakenings.test-helper.ts';
 const weakenings = await safetyWeakenings();
 const usualModels = await defaultModels('spec');
 const longModels = (await modelNames('spec')).filter(
-  (name) => name.startsWith('MC') && name !== 'MCLogs' && !usualModels.includes(name),
+  (name) => name.startsWith('MC') && !/^MC(Logs|Stories)/.test(name) && !usualModels.includes(name),
 );
 
 /** Returns the kind of the first failure. The order does not change the verdict, so a likely model goes first. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { type CheckEvidence, type CheckRequest, decideVerdict, outlineOfSteps } from './verdict.ts';
+import { folderLine } from './verdict-lines.ts';
 
 const REQUEST: CheckRequest = {
   folder: 'spec',
@@ -38,4 +39,11 @@ it.each<[Partial<CheckRequest>, Partial<CheckEvidence>, string[]]>([
 ])('the request %j with the evidence %j has the gaps %j', (request, evidence, kinds) => {
   const { passed, gaps } = decideVerdict({ ...REQUEST, ...request }, { ...EVIDENCE, ...evidence });
   expect([passed, gaps.map(({ kind }) => kind)]).toEqual([kinds.length === 0, kinds]);
+});
+
+it.each([
+  ['.', 'Checked in the current folder.'],
+  ['..', 'Checked in "..".'],
+])('the folder %s does not run into the full stop', (folder, line) => {
+  expect(folderLine({ folder })).toBe(line);
 });
