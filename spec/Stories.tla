@@ -60,14 +60,14 @@ StoryReplications(i, s) ==
 (* Who can win and what can commit, by the rules of Raft.tla. If you       *)
 (* rename a rule, or give it other parameters, do the same here.           *)
 
-WouldVoteFor(i) ==
+LikelyVoters(i) ==
     {j \in Configuration(State(i)) \ {i} : LogUpToDate(State(j), RequestVoteRequest(i, State(i), j))}
 
 WinsWith(i, voters) ==
     LET s == [BecomeFollower(State(i)) EXCEPT !.role = Candidate, !.votesGranted = voters \cup {i}]
     IN  CountVotes(i, s, <<>>).role # Candidate
 
-CanBeElected(i) == Belongs(i, State(i)) /\ WinsWith(i, WouldVoteFor(i))
+CanBeElected(i) == Belongs(i, State(i)) /\ WinsWith(i, LikelyVoters(i))
 
 CommitsWith(i, s, peers) ==
     LET t == [s EXCEPT !.matchIndex = [j \in Server |-> IF j \in peers THEN LastIndex(s) ELSE @[j]]]
@@ -75,10 +75,22 @@ CommitsWith(i, s, peers) ==
 
 NextConfigurations(servers) == {c \in SUBSET Server : c # {} /\ DiffersByOne(servers, c)}
 
-Laggards == {i \in Server : \E n \in 1..Len(committed) : ~Holds(i, n, committed[n])}
+LackingACommit == {i \in Server : \E n \in 1..Len(committed) : ~Holds(i, n, committed[n])}
 
 \* Raft has no such server. If there is one, the story ends with its election.
-Threats == {i \in Laggards : CanBeElected(i)}
+Threats == {i \in LackingACommit : CanBeElected(i)}
+
+\* The servers that can still vote for i in a term.
+FreeVoters(i, term) ==
+    {j \in LikelyVoters(i) :
+        \/ currentTerm[j] < term
+        \/ currentTerm[j] = term /\ VoteFree(State(j), [RequestVoteRequest(i, State(i), j) EXCEPT !.term = term])}
+
+\* Nor does Raft have a server that can still win a term which has had a leader.
+Usurpers(term) ==
+    {i \in Server :
+        /\ currentTerm[i] < term /\ \E pair \in elected : pair[1] = term
+        /\ Belongs(i, State(i)) /\ WinsWith(i, FreeVoters(i, term))}
 
 -----------------------------------------------------------------------------
 (* Events                                                                  *)
@@ -96,27 +108,34 @@ LatestTerm(servers) == Max({currentTerm[j] : j \in servers})
 
 AsksForVotes(i, voters, term) == TimesOutSoon(i) /\ Begins(Scene(i, voters, term, {}))
 
-Finale == \E i \in OneOf(Threats) : AsksForVotes(i, WouldVoteFor(i), LatestTerm(Server) + 1)
+Finale ==
+    \/ \E i \in OneOf(Threats) : AsksForVotes(i, LikelyVoters(i), LatestTerm(Server) + 1)
+    \/ \E term \in {LatestTerm(Server)} : \E i \in OneOf(Usurpers(term)) : AsksForVotes(i, FreeVoters(i, term), term)
 
 \* A server wins, usually with no spare voter. Each log is as likely as any other.
 LikelyElection ==
     \E winners \in {{i \in Server : CanBeElected(i)}} :
       \E among \in {IF winners # {scene.server} /\ Chance(90) THEN winners \ {scene.server} ELSE winners} :
         \E drawn \in OneOf({LogOf(j) : j \in among}) : \E i \in OneOf({j \in among : LogOf(j) = drawn}) :
-            LET enough == {c \in SUBSET WouldVoteFor(i) : WinsWith(i, c)}
+            LET enough == {c \in SUBSET LikelyVoters(i) : WinsWith(i, c)}
             IN  \E voters \in OneOf(IF Chance(80) THEN SmallestSets(enough) ELSE enough) :
                     AsksForVotes(i, voters, LatestTerm(voters \cup {i}) + 1)
 
-\* The next three elections ask no rule, so they also find an edit inside a handler.
+\* The next four elections ask no rule, so they also find an edit inside a handler.
 BlindElection ==
     \E i \in OneOf(Server) : \E voters \in OneOf(SUBSET (Server \ {i})) :
         AsksForVotes(i, voters, IF Chance(50) THEN 0 ELSE LatestTerm(voters \cup {i}) + 1)
 
-LaggardRuns == \E i \in OneOf(Laggards) : AsksForVotes(i, Server \ Leaders, LatestTerm(Server) + 1)
+LaggardRuns == \E i \in OneOf(LackingACommit) : AsksForVotes(i, Server \ Leaders, LatestTerm(Server) + 1)
 
 \* A server asks for votes in a term that already has a candidate.
 RivalRuns ==
     \E i \in OneOf({j \in Server : currentTerm[j] < LatestTerm(Server)}) : AsksForVotes(i, Server, LatestTerm(Server))
+
+\* A server gets one vote. If that is not enough, it often tries again, with another voter.
+SmallElection ==
+    \E i \in IF role[scene.server] = Candidate THEN {scene.server} ELSE OneOf(Server \ Leaders) :
+        \E j \in OneOf(Server \ {i}) : AsksForVotes(i, {j}, LatestTerm({i, j}) + 1)
 
 \* After its event, a leader reaches nobody, or just enough servers to commit, or any.
 Audience(i, s) ==
@@ -127,22 +146,22 @@ Audience(i, s) ==
 
 Tells(i) == \E s \in {State(i)'} : \E peers \in Audience(i, s) : Begins(Scene(i, peers, 0, peers))
 
-Asked(i) == \E v \in OneOf(Value) : ClientRequest(i, v) /\ Did("ClientRequest", i, v) /\ Tells(i)
+RequestEvent(i) == \E v \in OneOf(Value) : ClientRequest(i, v) /\ Did("ClientRequest", i, v) /\ Tells(i)
 
-Changed(i) ==
+ChangeEvent(i) ==
     \E servers \in OneOf(IF Chance(15) THEN SUBSET Server ELSE NextConfigurations(Configuration(State(i)))) :
         ChangeServers(i, servers) /\ Did("ChangeServers", i, servers) /\ Tells(i)
 
-Repeats(i) == HeartbeatTimeout(i) /\ Did("HeartbeatTimeout", i, Nil) /\ Tells(i)
+HeartbeatEvent(i) == HeartbeatTimeout(i) /\ Did("HeartbeatTimeout", i, Nil) /\ Tells(i)
 
 \* Usually it is the server of the last event. A leader then sends to some servers.
-Compacted ==
+SnapshotEvent ==
     \E i \in IF Chance(60) THEN {scene.server} ELSE OneOf(Server) :
         \E index \in OneOf({n \in InLog(i) : n <= commitIndex[i] \/ Chance(20)}) :
             /\ TakeSnapshot(i, index) /\ Did("TakeSnapshot", i, index)
             /\ IF role[i] = Leader THEN Tells(i) ELSE Quietly
 
-Crashed ==
+CrashEvent ==
     \E i \in OneOf({j \in Server : commitIndex[j] > 0 \/ j \in scene.peers \/ Chance(30)}) :
         Restart(i) /\ Did("Restart", i, Nil) /\ Quietly
 
@@ -157,18 +176,20 @@ OldMessageArrives ==
 \* One server takes an action that you have added to Next, and some servers hear of it.
 NewActionEvent ==
     \E i \in IF Chance(50) THEN {scene.server} ELSE OneOf(Server) : \E peers \in SomeOf(Server \ {i}) :
-        NewActions /\ lastStep'.server = i /\ Begins(Scene(i, peers, 0, {}))
+        /\ NewActions /\ lastStep'.server = i
+        /\ Begins(Scene(i, peers, 0, IF Chance(50) THEN peers ELSE {}))
 
 \* The walk takes one of the events on offer. A new leader usually acts before the next election.
 DrawnEvent ==
     \/ (scene.term > 0 /\ scene.server \in Leaders => Chance(10)) /\ LikelyElection
     \/ "blind" \in themes /\ Chance(30) /\ (BlindElection \/ LaggardRuns \/ RivalRuns)
+    \/ "blind" \in themes /\ Chance(IF role[scene.server] = Candidate THEN 80 ELSE 20) /\ SmallElection
     \/ \E i \in IF scene.server \in Leaders /\ Chance(90) THEN {scene.server} ELSE OneOf(Leaders) :
-           \/ ("changes" \in themes /\ CommittedInOwnTerm(State(i)) => Chance(30)) /\ Asked(i)
-           \/ "changes" \in themes /\ Changed(i)
-           \/ Chance(40) /\ Repeats(i)
-    \/ "snapshots" \in themes /\ Compacted
-    \/ "crashes" \in themes /\ Chance(60) /\ Crashed
+           \/ ("changes" \in themes /\ CommittedInOwnTerm(State(i)) => Chance(30)) /\ RequestEvent(i)
+           \/ "changes" \in themes /\ ChangeEvent(i)
+           \/ Chance(40) /\ HeartbeatEvent(i)
+    \/ "snapshots" \in themes /\ SnapshotEvent
+    \/ "crashes" \in themes /\ Chance(60) /\ CrashEvent
     \/ "late" \in themes /\ OldMessageArrives
     \/ Chance(50) /\ NewActionEvent
 
@@ -194,7 +215,7 @@ StoryStep ==
              /\ scene' = [scene EXCEPT !.unsent = {}]
              /\ heldBack' = heldBack \ {Request(i, State(i), j) : j \in scene.unsent}
         ELSE IF Arriving # {} THEN Delivers(Arriving)
-        ELSE IF Threats # {} /\ Chance(90) THEN Finale ELSE DrawnEvent
+        ELSE IF Threats \cup Usurpers(LatestTerm(Server)) # {} /\ Chance(90) THEN Finale ELSE DrawnEvent
 
 \* The percentage of stories with each theme.
 Odds == [changes |-> 60, snapshots |-> 30, crashes |-> 30, late |-> 30, short |-> 30, blind |-> 30]

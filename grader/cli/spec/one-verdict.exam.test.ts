@@ -72,12 +72,24 @@ describe.runIf(jar)('TLC', () => {
     },
   );
 
+  it.for(shard(['Toy'], []))(
+    'finds a fair behaviour of %s, whose file has two modules',
+    async () => {
+      const { file } = writeToy(CLAIMED, `${FAIR}\nClaim == []<>(x = 0)`);
+      const text = readFileSync(file, 'utf8').replace('Naturals, TLC', 'Naturals, Below');
+      writeFileSync(file, `Notes\n${text}---- MODULE Below ----\nOne == 1\n====\n`);
+      const { code, text: said } = await raftLab('spec', 'tlc', file);
+      expect(code, said).toBe(0);
+    },
+  );
+
   it.for(shard(['--algorithm', '--fair algorithm'], []))(
     'and the kit refuse an old translation of an %s',
     async (start) => {
       const { place, file } = writeToy('SPECIFICATION Spec INVARIANT NeverOversold', seats(start));
       await execa('java', ['-cp', resolve(jar), 'pcal.trans', '-nocfg', 'Toy.tla'], { cwd: place });
-      expect((await raftLab('spec', file)).code).toBe(0);
+      const fresh = await raftLab('spec', file);
+      expect([fresh.code, fresh.text]).toEqual([0, expect.not.stringContaining('PlusCal')]);
       writeFileSync(file, readFileSync(file, 'utf8').replace('if free > 0', 'if free >= 0'));
       for (const command of [[], ['tlc']]) {
         const { code, text } = await raftLab('spec', ...command, file);

@@ -46,7 +46,14 @@ export const SHARED_VERDICTS: readonly SharedVerdict[] = [
     config: `${STEPS} INVARIANT Small CONSTANT Small <- Fine`,
     definitions: '',
     code: 0,
-    said: 'Fine in place of Small',
+    said: 'The configuration replaces Small (with Fine).',
+  },
+  {
+    what: 'a replaced part of an invariant',
+    config: `${STEPS} INVARIANT Safe CONSTANT Small = TRUE`,
+    definitions: 'Safe == Small /\\ Fine',
+    code: 0,
+    said: 'The configuration replaces Small.',
   },
   {
     what: 'an EXCEPT inside a sequence',

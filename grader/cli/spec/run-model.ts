@@ -2,6 +2,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { shorterStory } from '../../formal/conformance/shorter-story.ts';
 import { shorterWalk } from '../../formal/conformance/shorter-walk.ts';
+import { specStates } from '../../formal/conformance/spec-state.ts';
 import { checkModel, type Walks } from '../../formal/tla/check/check.ts';
 import type { Model } from '../../formal/tla/check/model.ts';
 import type { CheckResult } from '../../formal/tla/check/outcome.ts';
@@ -15,7 +16,8 @@ import { ownEvidence } from '../../formal/tla/verdict/own-evidence.ts';
 import type { CheckEvidence, CheckExtent } from '../../formal/tla/verdict/verdict.ts';
 import { isOfDisk } from './disk-story.ts';
 import type { ModelSelection, NamedModel } from './model-names.ts';
-import { propertyThrows } from './own-run.ts';
+import { foreignLine, propertyThrows } from './own-run.ts';
+import { withoutNumber } from './printed-run.ts';
 import { isOfService } from './service-story.ts';
 import { specOutput, writeGraph } from './spec-output.ts';
 
@@ -69,7 +71,11 @@ export async function runModel(
 ): Promise<{ readonly report: AnyReport; readonly evidence: CheckEvidence }> {
   const { name, folder, job } = named;
   const { coverage = false, states: stateLimit, seed } = options;
-  const model = narrowed(await loadJob(folder, job, { coverage, ...parseCache() }));
+  const loaded = await loadJob(folder, job, { coverage, ...parseCache() });
+  const model = narrowed({
+    ...loaded,
+    walksOnAfterErrors: options.isSecondPass === true && drawsStories(job),
+  });
   if (options.dot !== undefined) writeGraph(name, model, specOutput(options.dot, options.folder));
   const extent = extentOf(job, options);
   const walks =
@@ -96,7 +102,12 @@ async function shortened(
   if (!('property' in outcome)) return outcome;
   const { variables } = model.machine;
   const load = (one: Job) => loadJob(folder, one, parseCache());
-  if (drawsStories(job)) return await shorterStory(outcome, job, load);
+  if (drawsStories(job)) {
+    const shorter = await shorterStory(outcome, job, load);
+    // A step that was left out may have been needed for a guard that the user has put into Next.
+    const run = { job, modules: model.modules, states: specStates(shorter.trace, variables) };
+    return (await foreignLine(folder, run, withoutNumber)) === undefined ? shorter : outcome;
+  }
   if (!isOfService(variables) && !isOfDisk(variables))
     return await shorterWalk(model, outcome, job, load);
   // The service and the disk make random choices, which a replay cannot repeat, so it gets a model without them.

@@ -14,14 +14,23 @@ import { taskWorkerArgs } from '../places.ts';
 interface OpinionOrder {
   readonly folder: string;
   readonly job: Job;
+  /** With 0, only the assumptions are checked. */
   readonly stateLimit: number;
 }
 
+interface SecondOpinion {
+  /** The violation or the false assumption that the kit's checker has found. */
+  readonly failure?: string;
+  /** True if it has searched all states. */
+  readonly isComplete: boolean;
+}
+
+const NO_OPINION: SecondOpinion = { isComplete: false };
+
 const OPINION_MS_MAX = 60_000;
 
-/** Returns the failure that the kit's checker finds; `null` if it finds none, or cannot check the job. */
-export async function askSecondOpinion(order: OpinionOrder): Promise<string | null> {
-  const checker = new TaskProcess<OpinionOrder, string | null>({
+export async function askSecondOpinion(order: OpinionOrder): Promise<SecondOpinion> {
+  const checker = new TaskProcess<OpinionOrder, SecondOpinion>({
     args: taskWorkerArgs('opinions'),
     stdout: 'ignore',
     stderr: 'pipe',
@@ -30,7 +39,7 @@ export async function askSecondOpinion(order: OpinionOrder): Promise<string | nu
   try {
     return await checker.ask(order);
   } catch (error) {
-    if (error instanceof TaskEnd && error.limit !== null) return null;
+    if (error instanceof TaskEnd && error.limit !== null) return NO_OPINION;
     throw error;
   } finally {
     checker.close();
@@ -39,15 +48,18 @@ export async function askSecondOpinion(order: OpinionOrder): Promise<string | nu
 
 /** Runs in the child process. */
 export function serveOpinions(): void {
-  serveTasks(async ({ folder, job, stateLimit }: OpinionOrder): Promise<string | null> => {
+  serveTasks(async ({ folder, job, stateLimit }: OpinionOrder): Promise<SecondOpinion> => {
     const kept = process.env['RAFT_LAB_BUILT']; // The folder of the build cache.
     try {
       const model = await loadJob(folder, job, kept === undefined ? {} : { kept });
+      if (stateLimit === 0) return NO_OPINION;
       const { outcome } = checkModel(model, { walks: null, stateLimit });
       const isViolated = 'property' in outcome || outcome.kind === 'deadlock';
-      return isViolated ? outcomeLine(outcome, '') : null;
+      if (isViolated) return { failure: outcomeLine(outcome, ''), isComplete: false };
+      return { isComplete: outcome.kind === 'holds' || outcome.kind === 'vacuous' };
     } catch (error) {
-      return error instanceof AssumptionError ? error.message : leftToTlc(error);
+      if (error instanceof AssumptionError) return { failure: error.message, isComplete: false };
+      return leftToTlc(error) ?? NO_OPINION;
     }
   });
 }

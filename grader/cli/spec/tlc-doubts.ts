@@ -5,6 +5,7 @@ import { versionOf } from '../../formal/tla/tlc/messages.ts';
 import type { Job } from '../../formal/tla/tlc/models.ts';
 import { removeRun, type TlcRun } from '../../formal/tla/tlc/run.ts';
 import type { CheckDoubt, CheckRequest } from '../../formal/tla/verdict/verdict.ts';
+import { print } from '../common/terminal.ts';
 import { askSecondOpinion } from './second-opinion.ts';
 
 interface FinishedRun {
@@ -14,8 +15,11 @@ interface FinishedRun {
   readonly hasLiveness: boolean;
 }
 
-/** The kit's own checker repeats a search of up to this many states. */
+/** The kit's own checker repeats this many states of a search. */
 const REPEATED_STATES_MAX = 100_000;
+
+const NOT_REPEATED =
+  'The kit\'s checker could not repeat the whole search. See "Known bugs of TLC" in spec/tlc.md.';
 
 /** @param rerun - Runs TLC on another job in the same way. */
 export async function findDoubts(
@@ -30,16 +34,20 @@ export async function findDoubts(
 
   // Without fairness, a behaviour that stays in an initial state is fair.
   if (hasLiveness && model.hasFairness) {
-    const probe = await rerun(fairBehaviourJob(job));
+    const probe = await rerun(await fairBehaviourJob(folder, job));
     await removeRun(probe);
     const { ending } = probe;
     if (ending.kind === 'holds') return [{ kind: 'no fair behaviour' }];
     if (ending.kind === 'failed') return [{ kind: 'fairness unknown', error: ending.text }];
   }
 
-  const isSmallSearch =
-    extent.kind === 'search' && (run.counts?.distinct ?? 0) <= REPEATED_STATES_MAX;
-  if (!isSmallSearch || !hasBug(tlc, 'evaluation')) return [];
-  const failure = await askSecondOpinion({ folder, job, stateLimit: 2 * REPEATED_STATES_MAX });
-  return failure === null ? [] : [{ kind: 'contradicted', tlc, failure }];
+  // Outside a search, the kit's checker would see other states than TLC, so it repeats only the assumptions.
+  const isSearch = extent.kind === 'search';
+  if (!hasBug(tlc, 'evaluation') || request.isOfTrace || !(isSearch || model.hasAssumptions))
+    return [];
+  const stateLimit = isSearch ? REPEATED_STATES_MAX : 0;
+  const { failure, isComplete } = await askSecondOpinion({ folder, job, stateLimit });
+  if (failure !== undefined) return [{ kind: 'contradicted', tlc, failure }];
+  if (isSearch && !isComplete) print([`      ${NOT_REPEATED}`]);
+  return [];
 }

@@ -86,7 +86,9 @@ export async function observeTlc(
   if (extent.kind === 'distributed') {
     const onNews = (news: string) => print([`      ${news}`]);
     const run = await runDistributed(folder, OUT, extended, { ...manner, address, port, onNews });
-    return { run, missedGoals: [], hasCheckedInitials: true };
+    const rerun = (other: Job) => runTlc(folder, OUT, other, manner);
+    const doubts = await findDoubts({ job: extended, request, run, hasLiveness: false }, rerun);
+    return { run, missedGoals: [], hasCheckedInitials: true, doubts };
   }
   const hasLiveness = model.properties.some(({ about }) => about.includes('liveness'));
   const safeManner = {

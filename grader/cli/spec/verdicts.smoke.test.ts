@@ -96,6 +96,7 @@ it.for(SHARED_VERDICTS)('the verdict on $what is that of TLC', async (shared) =>
 it.for([
   [String.raw`\A n \in 4..5 : [][x' <= n]_x`, 0, 'Each and freedom from deadlock'],
   [String.raw`\A n \in 3..5 : [][x' <= n]_x`, 1, 'Each does not hold'],
+  [String.raw`\A m, n \in 1..2 : m # n => [](~(x = m /\ x = n))`, 0, 'Each and freedom'],
   [String.raw`\A n \in {x} : [](x = n)`, 1, 'Not checked: Each'],
   [String.raw`\A n \in 5..6 : [](x < n) /\ <>(x = n)`, 1, 'Not checked: Each'],
 ] as const)('the property %s gives the exit code %i', async ([formula, expected, said]) => {

@@ -14,7 +14,10 @@ import { at, field, nameOf } from './values.ts';
 
 /** The variables that get no note: the global ones of `Raft.tla`, and those that the kit's own models add. */
 const KIT_VARIABLES =
-  /^(messages|committed(In)?|budget|lastStep|move|connected|elected|leaderLog|stored|writing|covered|held|scene|heldBack|themes)$/;
+  /^(messages|committed(In)?|budget|lastStep|move|connected|elected|leaderLog|stored|writing|covered|held)$/;
+
+/** The variables of `Stories.tla`. In any other model, one with such a name is the user's. */
+const STORY_VARIABLES = ['scene', 'heldBack', 'themes'];
 
 /** Matches a leaf for one of the usual fields of a snapshot, such as `snapshot[s1].lastIncludedTerm = 2`. */
 const USUAL_SNAPSHOT_FIELD = /\.(lastIncluded(Index|Term)|servers|data)\b/;
@@ -28,9 +31,10 @@ export function describeAdditions(before: SpecState, after: SpecState, received?
   const server = nameOf(field(variable(after, 'lastStep'), 'server'));
   // A model of `Link.tla` also has the variables of the proof's `Core.tla`, which no user has added.
   const hasProofVariables = 'coreRole' in after;
+  const ofStory = STORY_VARIABLES.every((name) => name in after) ? STORY_VARIABLES : [];
   const names = hasProofVariables
     ? []
-    : Object.keys(after).filter((name) => !KIT_VARIABLES.test(name));
+    : Object.keys(after).filter((name) => !KIT_VARIABLES.test(name) && !ofStory.includes(name));
   const notes = [
     ...(received === undefined ? [] : describeAddedFields('received', received)),
     ...names.sort().flatMap((name) => describeChanges(name, before, after, server)),

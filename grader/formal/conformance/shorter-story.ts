@@ -22,7 +22,7 @@ const REPLAY_VARIABLES = ['wantedStep', 'wantedSends', 'sendsWholeLog'];
 const ACTION = 'DrawnStep';
 
 /**
- * Returns a shorter run that violates the same property. The variables of the drawing keep their first values in it.
+ * Returns a shorter run that violates the same property. The variables of the drawing mean nothing in it.
  *
  * @param job - The modules and the configuration that have drawn the story.
  * @param load - Compiles a changed job.

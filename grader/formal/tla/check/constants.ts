@@ -78,7 +78,7 @@ export function namesModelValue({ name, to }: Assignment): boolean {
 }
 
 /** True for an operator, whether a module defines it or it is built in. */
-function isDefinition(binding: Binding | undefined): boolean {
+export function isDefinition(binding: Binding | undefined): boolean {
   return binding?.kind === 'operator' || binding?.kind === 'builtin';
 }
 

@@ -31,6 +31,12 @@ export function safetyPartsOf(compiler: Compiler, formula: Formula): FormulaPart
       return (
         partsIn(expr.body)?.map((part) => ({ ...part, expr: { ...expr, body: part.expr } })) ?? null
       );
+    case 'implies':
+      if (!isConstant(compiler, { expr: expr.left, scope })) return null;
+      return (
+        partsIn(expr.right)?.map((part) => ({ ...part, expr: { ...expr, right: part.expr } })) ??
+        null
+      );
     case 'apply':
       return partsOfCall(compiler, expr, scope);
     default:
@@ -49,10 +55,9 @@ function partsOfCall(
 ): FormulaPart[] | null {
   const operator = lookUp(call, scope);
   if (operator?.kind !== 'operator' || operator.recursive) return null;
-  const isConstant = (arg: Expr): boolean =>
-    !containsMatch(arg, scope, isVariable) && !isTemporal(compiler, { expr: arg, scope });
+  const hasConstantArgs = call.args.every((expr) => isConstant(compiler, { expr, scope }));
   // The arguments of an instance, as in `I(p)!Spec`, would get lost.
-  if (!call.args.every(isConstant) || call.prefix.some(({ args }) => args.length > 0)) return null;
+  if (!hasConstantArgs || call.prefix.some(({ args }) => args.length > 0)) return null;
   const name = CONJUNCT + call.name;
   const parts = safetyPartsOf(compiler, { expr: operator.body, scope: operator.scope });
   return (
@@ -62,6 +67,10 @@ function partsOfCall(
       scope: scope.with(name, { ...operator, body: part.expr, scope: part.scope }),
     })) ?? null
   );
+}
+
+function isConstant(compiler: Compiler, formula: Formula): boolean {
+  return !containsMatch(formula.expr, formula.scope, isVariable) && !isTemporal(compiler, formula);
 }
 
 function isVariable(expr: Expr, scope: Scope): boolean {

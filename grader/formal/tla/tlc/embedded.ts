@@ -1,6 +1,7 @@
 /** Loads a job, which is a root module with its configuration, into the kit's own model checker. */
 import type { Model } from '../check/model.ts';
 import { loadModel, loadOutline, type ModelFiles } from '../load.ts';
+import type { Module } from '../syntax/ast.ts';
 import type { ModelOutline } from '../verdict/outline.ts';
 import { needsWalks } from './default-check.ts';
 import { drawsStories, type Job, moduleFolders, specFile } from './models.ts';
@@ -44,11 +45,12 @@ export async function jobOutline(spec: string, job: Job): Promise<ModelOutline> 
   // The folder in which the parsed modules are cached.
   const kept = process.env['RAFT_LAB_BUILT'];
   const outline = await loadOutline({ ...filesOf(spec, job), ...(kept !== undefined && { kept }) });
+  const translations: Module[] = [];
   for (const module of outline.translations) {
-    const { refuseOldTranslation } = await import('./translation.ts');
-    await refuseOldTranslation(module);
+    const { confirmTranslation } = await import('./translation.ts');
+    if (!(await confirmTranslation(module))) translations.push(module);
   }
-  return outline;
+  return { ...outline, translations };
 }
 
 function filesOf(spec: string, { name, root, config, modules = {} }: Job): ModelFiles {

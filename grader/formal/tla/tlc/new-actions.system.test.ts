@@ -19,7 +19,9 @@ async function addedFor(text: string): Promise<string[]> {
 it('steps.json has every step of every module with a next-state relation', async () => {
   const relations = readRelations('spec');
   // The proof covers the steps of Core.tla.
-  const files = readdirSync('spec').filter((file) => /^(?!MC|Core|Link).*\.tla$/.test(file));
+  const files = readdirSync('spec').filter((file) =>
+    /^(?!MC|Stories|Core|Link).*\.tla$/.test(file),
+  );
   const withNext = files.filter((file) => /^\w*Next(\(.*\))? +==/m.test(read(file)));
   const listed = relations.flatMap(({ modules }) => modules.map((name) => `${name}.tla`));
   expect(listed).toEqual(expect.arrayContaining(withNext));

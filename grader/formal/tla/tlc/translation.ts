@@ -21,25 +21,33 @@ const OF_ANY_FAIR_ALGORITHM = '7c28162a';
 
 const OPT_OUT = String.raw`To check the translation as it is, write chksum(pcal) \in STRING in this line`;
 
-/** @throws SpecError if the translation is out of date, or if the kit cannot tell. */
-export async function refuseOldTranslation({ text, at }: Module): Promise<void> {
+/**
+ * Returns whether a module's translation is known to be that of its algorithm. It is not if it has no checksum, if it
+ * was edited by hand, or if there is no translator.
+ *
+ * @throws SpecError if the algorithm has changed.
+ */
+export async function confirmTranslation({ text, at }: Module): Promise<boolean> {
   const old = TRANSLATION.exec(text);
-  if (old === null) return; // It has no checksum, or the user has switched that off.
+  if (old === null) return false;
   const place = { ...at, line: text.slice(0, old.index).split('\n').length, column: 1 };
   const jar = await findJar(process.env).catch((error: unknown) => {
     if (!(error instanceof NoTlc)) throw error;
-    const why = `only TLC's translator can tell whether this translation is up to date, but: ${error.message}`;
-    throw specError(place, `${why}.\n${OPT_OUT}`);
   });
+  if (jar === undefined) return false;
   const file = basename(at.file);
   const command = `java -cp ${jar} pcal.trans -nocfg ${file}`;
   const fresh = TRANSLATION.exec((await translate(text, file, jar)) ?? '');
   if (fresh === null)
-    throw specError(place, `the PlusCal algorithm cannot be translated. To see why: ${command}`);
+    throw specError(
+      place,
+      `the PlusCal algorithm cannot be translated. To see why: ${command}\n${OPT_OUT}`,
+    );
   const [was, is] = [old.groups ?? {}, fresh.groups ?? {}];
   const isSameAlgorithm =
     was['checksum'] === is['checksum'] && is['checksum'] !== OF_ANY_FAIR_ALGORITHM;
-  if (isSameAlgorithm || tokensOf(was['text']) === tokensOf(is['text'])) return;
+  if (tokensOf(was['text']) === tokensOf(is['text'])) return true;
+  if (isSameAlgorithm) return false;
   throw specError(
     place,
     `this translation differs from that of the PlusCal algorithm. Translate it again: ${command}\n${OPT_OUT}`,

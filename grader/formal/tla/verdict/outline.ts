@@ -3,7 +3,7 @@
  *
  * This only resolves names, and compiles nothing. So it also works for a module that only TLC can evaluate.
  */
-import { applyReplacements, namesModelValue } from '../check/constants.ts';
+import { applyReplacements, isDefinition, namesModelValue } from '../check/constants.ts';
 import { type Formula, partsOf } from '../check/formula.ts';
 import { type Complaint, isStackOverflow, SpecError, specError } from '../error.ts';
 import type { Compiler } from '../semantics/code.ts';
@@ -24,12 +24,19 @@ export interface ListedProperty {
    * the check.
    */
   readonly about: readonly ('initial' | 'invariant' | 'step' | 'liveness' | 'end')[];
-  /** The definition that is checked in its place, after `Name <- Definition`. */
-  readonly replacedBy?: string;
+}
+
+/** An entry of the configuration that changes a definition. */
+export interface Replacement {
+  readonly name: string;
+  /** The new definition, unless the entry has a value or a form that only TLC reads. */
+  readonly by?: string;
 }
 
 export interface ModelOutline {
   readonly properties: readonly ListedProperty[];
+  /** The replacements that change the meaning of a property. */
+  readonly replacements: readonly Replacement[];
   /** False for a module without variables, which has only assumptions. */
   readonly hasStates: boolean;
   readonly hasAssumptions: boolean;
@@ -44,7 +51,7 @@ export interface ModelOutline {
   readonly canExit: boolean;
   /** True if the SPECIFICATION may rule out a behaviour that stutters forever. */
   readonly hasFairness: boolean;
-  /** The modules that contain a PlusCal algorithm and its translation. */
+  /** The modules with a PlusCal algorithm whose translation is not known to match it. */
   readonly translations: readonly Module[];
 }
 
@@ -72,6 +79,7 @@ interface ModelNames {
   /** False if a module has no file. TLC may still find it, in its jar or further down in the root's file. */
   readonly hasAllModules: boolean;
   readonly variables: readonly string[];
+  readonly replacements: readonly Replacement[];
   readonly hasAssumptions: boolean;
 }
 
@@ -95,6 +103,9 @@ function resolveNames(root: Module, config: TlcConfig, library: Library): ModelN
     },
   );
   const scope = elaboration.scopeOf(root);
+  const replacements = config.constants
+    .filter((entry) => isDefinition(scope.find(entry.name)) && !namesModelValue(entry))
+    .map(({ name, to }) => ({ name, ...('definition' in to && { by: to.definition }) }));
   applyReplacements(scope, config, { module: root.name, variables });
   return {
     root,
@@ -103,6 +114,7 @@ function resolveNames(root: Module, config: TlcConfig, library: Library): ModelN
     modules: [...modules],
     hasAllModules,
     variables,
+    replacements: [...replacements, ...config.qualified.map(({ name }) => ({ name }))],
     hasAssumptions: elaboration.assumptions.length > 0,
   };
 }
@@ -169,10 +181,10 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
   const behaviour = behaviourIn(config);
   const entries = (keyword: string, formulas: readonly (ConfigName | null)[]): string[] =>
     formulas.flatMap((named) => (named === null ? [] : `${keyword} ${named.name}`));
-  const listed = ({ name }: ConfigName, about: ListedProperty['about']): ListedProperty => {
-    const to = config.constants.findLast((entry) => entry.name === name)?.to;
-    return { name, about, ...(to && 'definition' in to && { replacedBy: to.definition }) };
-  };
+  const listed = ({ name }: ConfigName, about: ListedProperty['about']) => ({ name, about });
+  const claims = [...invariants, ...properties, ...postconditions];
+  const isUsedByClaim = ({ name }: Replacement): boolean =>
+    anyHas(claims, (expr) => expr.type === 'apply' && expr.name === name);
   const specification = config.specification && formulaOf(config.specification);
   return {
     properties: [
@@ -180,6 +192,7 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
       ...properties.map((named) => listed(named, subjectsOf(compiler, formulaOf(named)))),
       ...postconditions.map((named) => listed(named, ['end'])),
     ],
+    replacements: names.replacements.filter(isUsedByClaim),
     hasStates: behaviour.length > 0,
     hasAssumptions,
     hasAssertions: anyHas(behaviour, isAssertion),
@@ -193,11 +206,11 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
     isRandom: anyHas([...behaviour, ...constraintsIn(config)], isRandomChoice),
     canExit: anyHas([...behaviour, ...constraintsIn(config), ...invariants, ...properties], isExit),
     hasFairness: specification !== null && subjectsOf(compiler, specification).includes('liveness'),
-    translations: names.modules.filter(({ text }) => TRANSLATION.test(text)),
+    translations: names.modules.filter(({ text }) => HAS_TRANSLATION.test(text)),
   };
 }
 
-const TRANSLATION = /^(?=.*--(fair\s+)?algorithm\b).*\bBEGIN TRANSLATION\b/s;
+const HAS_TRANSLATION = /^(?=.*--(fair\s+)?algorithm\b).*\bBEGIN TRANSLATION\b/s;
 
 function behaviourIn({ specification, init, next }: TlcConfig): ConfigName[] {
   return [specification, init, next].filter((named) => named !== null);

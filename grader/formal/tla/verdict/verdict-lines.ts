@@ -1,7 +1,7 @@
 /** Puts a verdict into words: what a check has covered, or why it has not passed. */
 import { placeText } from '../error.ts';
 import { vacuousLine } from '../report.ts';
-import type { ListedProperty } from './outline.ts';
+import type { ModelOutline } from './outline.ts';
 import type { CheckGap, CheckRequest, CheckVerdict } from './verdict.ts';
 
 /** A longer list of properties is only counted. */
@@ -13,7 +13,8 @@ export function coveredLine(request: CheckRequest): string {
   const folder = describeFolder(request.folder);
   if (!model.hasStates) return `Checked in ${folder}: only the assumptions.`;
   const restricted = model.restrictions.length > 0 ? `, under ${listed(model.restrictions)}` : '';
-  return `Checked in ${folder}: ${describeClaims(request)}, in ${describeExtent(request)}${restricted}.`;
+  const covered = `Checked in ${folder}: ${describeClaims(request)}, in ${describeExtent(request)}${restricted}.`;
+  return [covered, ...describeCaveats(model)].join(' ');
 }
 
 /** Names the folder of a check that has not found all properties true. */
@@ -24,26 +25,33 @@ export function folderLine({ folder }: Pick<CheckRequest, 'folder'>): string {
 /** A path that ends with a dot would run into the full stop after it. */
 function describeFolder(folder: string): string {
   if (folder === '.') return 'the current folder';
+  if (folder === '..') return 'the parent folder';
   return folder.endsWith('.') ? `"${folder}"` : folder;
 }
 
 function describeClaims({ model, leftOut = [] }: CheckRequest): string {
-  const checked = model.properties.filter(({ name }) => !leftOut.includes(name));
-  const names = [...new Set(checked.map(describeProperty))];
-  const replaced = checked
-    .filter(({ replacedBy }) => replacedBy !== undefined)
-    .map(describeProperty);
-  const counted = `${names.length} properties${replaced.length > 0 ? ` (${replaced.join(', ')})` : ''}`;
+  const all = model.properties.map(({ name }) => name).filter((name) => !leftOut.includes(name));
+  const names = [...new Set(all)];
   const claims = [
-    ...(names.length > NAMES_MAX ? [counted] : names),
+    ...(names.length > NAMES_MAX ? [`${names.length} properties`] : names),
     ...(model.hasAssertions ? ['the assertions'] : []),
     ...(model.checksDeadlock ? ['freedom from deadlock'] : []),
   ];
   return names.length === 0 ? `only ${listed(claims)}` : listed(claims);
 }
 
-function describeProperty({ name, replacedBy }: ListedProperty): string {
-  return replacedBy === undefined ? name : `${replacedBy} in place of ${name}`;
+/** Returns a sentence for each reason why the check may be about something else than the module seems to say. */
+function describeCaveats({ replacements, translations }: ModelOutline): readonly string[] {
+  const replaced = replacements.map(({ name, by }) =>
+    by === undefined ? name : `${name} (with ${by})`,
+  );
+  return [
+    ...(replaced.length > 0 ? [`The configuration replaces ${listed(replaced)}.`] : []),
+    ...translations.map(
+      ({ at }) =>
+        `In ${at.file}, that is the translation, which may differ from the PlusCal algorithm.`,
+    ),
+  ];
 }
 
 function describeExtent({ model, extent }: CheckRequest): string {

@@ -43,7 +43,8 @@ it.each<[Partial<CheckRequest>, Partial<CheckEvidence>, string[]]>([
 
 it.each([
   ['.', 'Checked in the current folder.'],
-  ['..', 'Checked in "..".'],
+  ['..', 'Checked in the parent folder.'],
+  ['../..', 'Checked in "../..".'],
 ])('the folder %s does not run into the full stop', (folder, line) => {
   expect(folderLine({ folder })).toBe(line);
 });

@@ -19,6 +19,8 @@ export interface CheckRequest {
   readonly extent: CheckExtent;
   /** Set for a weakening, which must violate this property. With `null`, any property counts. */
   readonly mustViolate?: { readonly property: string | null };
+  /** Set if the model is the kit's own one for a recorded run. */
+  readonly isOfTrace?: true;
   /** The properties of the model that the request leaves to another check. */
   readonly leftOut?: readonly string[];
 }
@@ -95,6 +97,7 @@ export interface CheckVerdict {
 export function outlineOfSteps(claim: string): ModelOutline {
   return {
     properties: [{ name: claim, about: ['step'] }],
+    replacements: [],
     hasStates: true,
     hasAssumptions: false,
     hasAssertions: false,
