@@ -46,6 +46,8 @@ export interface Job {
   readonly modules?: Readonly<Record<string, string>>;
   /** Set if the job takes the random steps of one of the kit's wide models, so that only random walks can check it. */
   readonly isWide?: true;
+  /** Set if these steps are those of `Stories.tla`. */
+  readonly isDrawn?: true;
 }
 
 /**
@@ -135,12 +137,13 @@ export function withWidth(spec: string, job: Job): Job {
   const isDefinedThere = texts.some((text) => text.includes(`\n${formula} ==`));
   // A user's module can have the same name as one of the kit's.
   const isRandom = texts.some((text) => text.includes('RandomElement('));
-  return isDefinedThere && isRandom ? { ...job, isWide: true } : job;
+  if (!isDefinedThere || !isRandom) return job;
+  return { ...job, isWide: true, ...(formula === 'StorySpec' && { isDrawn: true }) };
 }
 
 /** True if a job draws stories, with the specification of `Stories.tla`. */
-export function drawsStories({ config, isWide }: Job): boolean {
-  return isWide === true && /^SPECIFICATION StorySpec\b/m.test(config);
+export function drawsStories({ isDrawn }: Job): boolean {
+  return isDrawn === true;
 }
 
 export type ReadModule = (name: string) => string;
