@@ -36,7 +36,7 @@ Claim == [](x = 1 => [](x = 0 => [](x = 0)))`,
     what: 'random walks check it',
     toy: () => writeToy(CLAIMED, "Spec == Init /\\ [][x' = 1]_x\nClaim == <>[](x = 0)"),
     options: ['--simulate', '--behaviours', '5'],
-    said: /Claim does not hold/,
+    said: /Claim does not hold|without --simulate/,
   },
   {
     what: 'a cycle has 96 states',
@@ -73,13 +73,12 @@ describe.runIf(jar)('TLC', () => {
   );
 
   it.for(shard(['Toy'], []))(
-    'finds a fair behaviour of %s, whose file has two modules',
+    'finds a fair behaviour of %s, whose specification is LOCAL',
     async () => {
-      const { file } = writeToy(CLAIMED, `${FAIR}\nClaim == []<>(x = 0)`);
-      const text = readFileSync(file, 'utf8').replace('Naturals, TLC', 'Naturals, Below');
-      writeFileSync(file, `Notes\n${text}---- MODULE Below ----\nOne == 1\n====\n`);
-      const { code, text: said } = await raftLab('spec', 'tlc', file);
-      expect(code, said).toBe(0);
+      const { file } = writeToy(CLAIMED, `LOCAL ${FAIR}\nClaim == []<>(x = 0)`);
+      writeFileSync(file, `Notes\n${readFileSync(file, 'utf8')}More notes\n====\n`);
+      const { code, text } = await raftLab('spec', 'tlc', file);
+      expect(code, text).toBe(0);
     },
   );
 

@@ -29,6 +29,8 @@ export async function findDoubts(
   const { folder, model, extent, mustViolate } = request;
   if (run.ending.kind !== 'holds' || mustViolate !== undefined) return [];
   const tlc = versionOf(run.output);
+  if (hasLiveness && extent.kind === 'walks' && hasBug(tlc, 'livenessInWalks'))
+    return [{ kind: 'liveness in walks', tlc }];
   const states = fullComponentIn(run.output);
   if (states !== null) return [{ kind: 'component', tlc, states }];
 

@@ -7,7 +7,7 @@ import type { ObservedRun } from '../../formal/tla/tlc/evidence.ts';
 import { leftToTlc, watched } from '../../formal/tla/tlc/goals.ts';
 import { initialStatesJob } from '../../formal/tla/tlc/initial-states.ts';
 import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
-import { askVersion, hasBug, livenessOptions } from '../../formal/tla/tlc/known-bugs.ts';
+import { askVersion, hasBug, PRINTS_COMPONENTS } from '../../formal/tla/tlc/known-bugs.ts';
 import type { Job } from '../../formal/tla/tlc/models.ts';
 import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
 import {
@@ -94,7 +94,7 @@ export async function observeTlc(
   const safeManner = {
     ...manner,
     ...walks,
-    ...(hasLiveness && (await livenessManner(options, extent))),
+    ...(hasLiveness && !walks && (await livenessManner(options))),
   };
   const run = await runTlc(folder, OUT, job, { ...safeManner, coverage });
   const rerun = (other: Job) => runTlc(folder, OUT, other, safeManner);
@@ -107,17 +107,14 @@ export async function observeTlc(
   };
 }
 
-/** Returns the options with which the jar's TLC avoids its known bugs in a check of liveness. */
-async function livenessManner(
-  { jar, workers }: Pick<RunOptions, 'jar' | 'workers'>,
-  extent: CheckExtent,
-): Promise<Pick<RunOptions, 'workers' | 'javaOptions'>> {
+/** Returns the options with which the jar's TLC avoids its known bugs in a search for liveness. */
+async function livenessManner({
+  jar,
+  workers,
+}: Pick<RunOptions, 'jar' | 'workers'>): Promise<Pick<RunOptions, 'workers' | 'javaOptions'>> {
   const version = await askVersion(jar);
-  const isWalk = extent.kind === 'walks';
-  const javaOptions = livenessOptions(version, isWalk);
-  // The other code for walks builds its graph as a search does, and all workers would share it.
-  const needsOneWorker = hasBug(version, isWalk ? 'livenessInWalks' : 'livenessWithWorkers');
-  if (workers === 1 || !needsOneWorker) return { workers, javaOptions };
+  const javaOptions = hasBug(version, 'fullComponent') ? [PRINTS_COMPONENTS] : [];
+  if (workers === 1 || !hasBug(version, 'livenessWithWorkers')) return { workers, javaOptions };
   print([`      ${version} checks liveness reliably only with one worker, so it gets one.`]);
   return { workers: 1, javaOptions };
 }

@@ -38,15 +38,8 @@ export async function askVersion(jar: string): Promise<string> {
   return versionOf(all);
 }
 
-/** The options of Java with which a TLC checks liveness correctly, or shows when it has not. */
-export function livenessOptions(version: string, isWalk: boolean): readonly string[] {
-  // With this option, random walks check liveness with the code of the full search.
-  if (isWalk)
-    return hasBug(version, 'livenessInWalks')
-      ? ['-Dtlc2.tool.Simulator.experimentalLiveness=true']
-      : [];
-  return hasBug(version, 'fullComponent') ? ['-Dtlc2.tool.liveness.statistics=true'] : [];
-}
+/** The option of Java that makes TLC print the sizes of the components in which it has checked liveness. */
+export const PRINTS_COMPONENTS = '-Dtlc2.tool.liveness.statistics=true';
 
 /** Returns the number of states of a component that has just filled TLC's hash table; `null` if there is none. */
 export function fullComponentIn(output: string): number | null {

@@ -122,6 +122,10 @@ function describeGap(gap: CheckGap): readonly string[] {
         'A pass of liveness needs a fair behaviour, but the search for one has failed:',
         ...gap.error.split('\n'),
       ];
+    case 'liveness in walks':
+      return [
+        `${gap.tlc} can overlook a violation of liveness in a random walk. Check the model without --simulate, or list only its safety properties.`,
+      ];
     case 'component':
       return [
         `${gap.tlc} can overlook a violation of liveness among exactly ${gap.states} states that all reach each other, as in this model. Change a constant, or set TLA2TOOLS_JAR to a build of TLC from December 2026 or later.`,

@@ -66,6 +66,8 @@ export type CheckDoubt =
   | { readonly kind: 'no fair behaviour' }
   /** An error has ended TLC's search for a fair behaviour. */
   | { readonly kind: 'fairness unknown'; readonly error: string }
+  /** The random walks of this TLC evaluate a liveness property in the wrong state. */
+  | { readonly kind: 'liveness in walks'; readonly tlc: string }
   /** This TLC can overlook a violation of liveness in a component of the state graph with this many states. */
   | { readonly kind: 'component'; readonly tlc: string; readonly states: number }
   /** The kit's own checker has found a failure where TLC has not. */
