@@ -8,7 +8,7 @@ import type { CheckDoubt, CheckRequest } from '../../formal/tla/verdict/verdict.
 import { print } from '../common/terminal.ts';
 import { askSecondOpinion } from './second-opinion.ts';
 
-interface FinishedRun {
+interface DoubtedRun {
   readonly job: Job;
   readonly request: CheckRequest;
   readonly run: TlcRun;
@@ -23,7 +23,7 @@ const NOT_REPEATED =
 
 /** @param rerun - Runs TLC on another job in the same way. */
 export async function findDoubts(
-  { job, request, run, hasLiveness }: FinishedRun,
+  { job, request, run, hasLiveness }: DoubtedRun,
   rerun: (job: Job) => Promise<TlcRun>,
 ): Promise<readonly CheckDoubt[]> {
   const { folder, model, extent, mustViolate } = request;

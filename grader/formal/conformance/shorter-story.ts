@@ -38,7 +38,7 @@ export async function shorterStory(
   // A replay does not compute the values of an ALIAS.
   if (model === undefined || model.alias !== null) return story;
   const replayer = new StoryReplayer(model, story.property);
-  let run: ReplayedRun = {
+  let run: ViolatingRun = {
     states: specStates(story.trace, replayer.variables),
     reason: story.reason,
   };
@@ -114,7 +114,7 @@ ReplayNext ==
 }
 
 /** A run whose last step violates the property. */
-interface ReplayedRun {
+interface ViolatingRun {
   readonly states: readonly SpecState[];
   readonly reason: string;
 }
@@ -128,7 +128,7 @@ interface StoryCut {
 }
 
 /** A step of the run that is being shortened. */
-interface StoryStep {
+interface StatePair {
   readonly before: SpecState;
   readonly after: SpecState;
 }
@@ -146,7 +146,7 @@ class StoryReplayer {
   }
 
   /** Replays a run without some steps, up to the violation. Returns `null` if the property now holds. */
-  without(old: readonly SpecState[], cut: StoryCut): ReplayedRun | null {
+  without(old: readonly SpecState[], cut: StoryCut): ViolatingRun | null {
     const { start, count, sendsWholeLog } = cut;
     const states = old.slice(0, start);
     // For each message of the old run, the one that the replay has sent in its place.
@@ -199,7 +199,7 @@ class StoryReplayer {
   }
 
   /** The reason why the property does not hold in a step; `null` if it holds, or has no value. */
-  #violation({ before, after }: StoryStep): string | null {
+  #violation({ before, after }: StatePair): string | null {
     const { machine, invariants, steps } = this.#model;
     machine.set(Object.values(before), Object.values(after));
     try {
@@ -243,9 +243,9 @@ function isSameRoute(one: Value, other: Value): boolean {
  * Measures how much a replayed step differs from the old one: mainly in the variables that it changes and in the routes
  * of its messages, and then in its values.
  */
-function distance(old: StoryStep, replayed: StoryStep): number {
-  const changes = ({ before, after }: StoryStep, name: string) => before[name] !== after[name];
-  const growth = ({ before, after }: StoryStep) =>
+function distance(old: StatePair, replayed: StatePair): number {
+  const changes = ({ before, after }: StatePair, name: string) => before[name] !== after[name];
+  const growth = ({ before, after }: StatePair) =>
     messagesIn(after).length - messagesIn(before).length;
   const names = Object.keys(old.after);
   const [oldSends, sends] = [

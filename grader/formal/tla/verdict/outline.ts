@@ -27,7 +27,7 @@ export interface ListedProperty {
 }
 
 /** An entry of the configuration that changes a definition. */
-export interface Replacement {
+export interface ReplacedDefinition {
   readonly name: string;
   /** The new definition, unless the entry has a value or a form that only TLC reads. */
   readonly by?: string;
@@ -36,7 +36,7 @@ export interface Replacement {
 export interface ModelOutline {
   readonly properties: readonly ListedProperty[];
   /** The replacements that change the meaning of a property. */
-  readonly replacements: readonly Replacement[];
+  readonly replacements: readonly ReplacedDefinition[];
   /** False for a module without variables, which has only assumptions. */
   readonly hasStates: boolean;
   readonly hasAssumptions: boolean;
@@ -79,7 +79,7 @@ interface ModelNames {
   /** False if a module has no file. TLC may still find it, in its jar or further down in the root's file. */
   readonly hasAllModules: boolean;
   readonly variables: readonly string[];
-  readonly replacements: readonly Replacement[];
+  readonly replacements: readonly ReplacedDefinition[];
   readonly hasAssumptions: boolean;
 }
 
@@ -183,7 +183,7 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
     formulas.flatMap((named) => (named === null ? [] : `${keyword} ${named.name}`));
   const listed = ({ name }: ConfigName, about: ListedProperty['about']) => ({ name, about });
   const claims = [...invariants, ...properties, ...postconditions];
-  const isUsedByClaim = ({ name }: Replacement): boolean =>
+  const isUsedByClaim = ({ name }: ReplacedDefinition): boolean =>
     anyHas(claims, (expr) => expr.type === 'apply' && expr.name === name);
   const specification = config.specification && formulaOf(config.specification);
   return {
