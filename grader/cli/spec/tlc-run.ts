@@ -7,14 +7,22 @@ import type { ObservedRun } from '../../formal/tla/tlc/evidence.ts';
 import { leftToTlc, watched } from '../../formal/tla/tlc/goals.ts';
 import { initialStatesJob } from '../../formal/tla/tlc/initial-states.ts';
 import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
+import { askVersion, hasBug, PRINTS_COMPONENTS } from '../../formal/tla/tlc/known-bugs.ts';
 import type { Job } from '../../formal/tla/tlc/models.ts';
 import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
-import { behavioursPerWorker, removeRun, runTlc, TLC_DEPTH } from '../../formal/tla/tlc/run.ts';
+import {
+  behavioursPerWorker,
+  type RunOptions,
+  removeRun,
+  runTlc,
+  TLC_DEPTH,
+} from '../../formal/tla/tlc/run.ts';
 import type { CheckExtent, CheckRequest } from '../../formal/tla/verdict/verdict.ts';
 import { UsageError } from '../command-line.ts';
 import { print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import type { ModelSelection } from './model-names.ts';
+import { findDoubts } from './tlc-doubts.ts';
 
 /** The options of `raft-lab spec tlc`. */
 export interface TlcOptions extends ModelSelection {
@@ -59,9 +67,10 @@ export function tlcExtent(job: Job, options: TlcOptions): CheckExtent {
 /** Runs TLC on a job. Unless TLC is distributed, it also watches the goals of the model. */
 export async function observeTlc(
   written: Job,
-  { folder, model, extent }: CheckRequest,
+  request: CheckRequest,
   options: TlcOptions & { readonly jar: string },
 ): Promise<ObservedRun & { readonly coverage?: Coverage }> {
+  const { folder, model, extent } = request;
   const { jar, workers, coverage = false, address, port } = options;
   const manner = { jar, workers, onProgress: printProgress };
   const extended = (await withNewActions(folder, written).catch(leftToTlc)) ?? written;
@@ -77,15 +86,37 @@ export async function observeTlc(
   if (extent.kind === 'distributed') {
     const onNews = (news: string) => print([`      ${news}`]);
     const run = await runDistributed(folder, OUT, extended, { ...manner, address, port, onNews });
-    return { run, missedGoals: [], hasCheckedInitials: true };
+    const rerun = (other: Job) => runTlc(folder, OUT, other, manner);
+    const doubts = await findDoubts({ job: extended, request, run, hasLiveness: false }, rerun);
+    return { run, missedGoals: [], hasCheckedInitials: true, doubts };
   }
-  const run = await runTlc(folder, OUT, job, { ...manner, ...walks, coverage });
+  const hasLiveness = model.properties.some(({ about }) => about.includes('liveness'));
+  const safeManner = {
+    ...manner,
+    ...walks,
+    ...(hasLiveness && !walks && (await livenessManner(options))),
+  };
+  const run = await runTlc(folder, OUT, job, { ...safeManner, coverage });
+  const rerun = (other: Job) => runTlc(folder, OUT, other, safeManner);
   return {
     run,
+    doubts: await findDoubts({ job, request, run, hasLiveness }, rerun),
     missedGoals: missed(run.output),
     hasCheckedInitials: !walks || hasInitials,
     ...(coverage && { coverage: coverageOf(run.output, allows) }),
   };
+}
+
+/** Returns the options with which the jar's TLC avoids its known bugs in a search for liveness. */
+async function livenessManner({
+  jar,
+  workers,
+}: Pick<RunOptions, 'jar' | 'workers'>): Promise<Pick<RunOptions, 'workers' | 'javaOptions'>> {
+  const version = await askVersion(jar);
+  const javaOptions = hasBug(version, 'fullComponent') ? [PRINTS_COMPONENTS] : [];
+  if (workers === 1 || !hasBug(version, 'livenessWithWorkers')) return { workers, javaOptions };
+  print([`      ${version} checks liveness reliably only with one worker, so it gets one.`]);
+  return { workers: 1, javaOptions };
 }
 
 function printProgress({ generated, distinct, queued, depth }: StateCounts): void {

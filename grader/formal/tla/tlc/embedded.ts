@@ -1,9 +1,10 @@
 /** Loads a job, which is a root module with its configuration, into the kit's own model checker. */
 import type { Model } from '../check/model.ts';
 import { loadModel, loadOutline, type ModelFiles } from '../load.ts';
+import type { Module } from '../syntax/ast.ts';
 import type { ModelOutline } from '../verdict/outline.ts';
 import { needsWalks } from './default-check.ts';
-import { type Job, moduleFolders, specFile } from './models.ts';
+import { drawsStories, type Job, moduleFolders, specFile } from './models.ts';
 import { withNewActions } from './new-actions.ts';
 
 /**
@@ -29,7 +30,7 @@ export async function loadJob(
   options: Pick<ModelFiles, 'coverage' | 'kept' | 'stepsOnly'> = {},
 ): Promise<Model> {
   const extended = await withNewActions(spec, job, options.kept);
-  const walksWithNewActions = extended !== job && needsWalks(job);
+  const walksWithNewActions = extended !== job && needsWalks(job) && !drawsStories(job);
   const config = extended.config + (walksWithNewActions ? IN_EVERY_STATE : '') + aliasOf(job);
   return await loadModel({ ...filesOf(spec, { ...extended, config }), ...options });
 }
@@ -37,12 +38,19 @@ export async function loadJob(
 /**
  * Reads what a job asks for, as its configuration is written.
  *
- * @throws SpecError if a module has a syntax error, or if the configuration has an entry without effect.
+ * @throws SpecError if a module has a syntax error, if the configuration has an entry without effect,
+ *   or if the translation of a PlusCal algorithm is out of date.
  */
-export function jobOutline(spec: string, job: Job): Promise<ModelOutline> {
+export async function jobOutline(spec: string, job: Job): Promise<ModelOutline> {
   // The folder in which the parsed modules are cached.
   const kept = process.env['RAFT_LAB_BUILT'];
-  return loadOutline({ ...filesOf(spec, job), ...(kept !== undefined && { kept }) });
+  const outline = await loadOutline({ ...filesOf(spec, job), ...(kept !== undefined && { kept }) });
+  const translations: Module[] = [];
+  for (const module of outline.translations) {
+    const { confirmTranslation } = await import('./translation.ts');
+    if (!(await confirmTranslation(module))) translations.push(module);
+  }
+  return { ...outline, translations };
 }
 
 function filesOf(spec: string, { name, root, config, modules = {} }: Job): ModelFiles {

@@ -46,6 +46,8 @@ export interface Job {
   readonly modules?: Readonly<Record<string, string>>;
   /** Set if the job takes the random steps of one of the kit's wide models, so that only random walks can check it. */
   readonly isWide?: true;
+  /** Set if these steps are those of `Stories.tla`. */
+  readonly isDrawn?: true;
 }
 
 /**
@@ -116,7 +118,14 @@ export async function modelJob(spec: string, model: string): Promise<Job> {
 }
 
 /** The modules in which the kit defines a specification with random steps. */
-const WIDE_MODULES = ['MCWide', 'MCSteadyWide', 'MCDiskWide', 'MCServiceWide', 'MCIdealLogWide'];
+const WIDE_MODULES = [
+  'MCWide',
+  'MCSteadyWide',
+  'MCDiskWide',
+  'MCServiceWide',
+  'MCIdealLogWide',
+  'Stories',
+];
 
 /** Sets `isWide` if a job's SPECIFICATION is one of the kit's with random steps. */
 export function withWidth(spec: string, job: Job): Job {
@@ -128,7 +137,13 @@ export function withWidth(spec: string, job: Job): Job {
   const isDefinedThere = texts.some((text) => text.includes(`\n${formula} ==`));
   // A user's module can have the same name as one of the kit's.
   const isRandom = texts.some((text) => text.includes('RandomElement('));
-  return isDefinedThere && isRandom ? { ...job, isWide: true } : job;
+  if (!isDefinedThere || !isRandom) return job;
+  return { ...job, isWide: true, ...(formula === 'StorySpec' && { isDrawn: true }) };
+}
+
+/** True if a job draws stories, with the specification of `Stories.tla`. */
+export function drawsStories({ isDrawn }: Job): boolean {
+  return isDrawn === true;
 }
 
 export type ReadModule = (name: string) => string;

@@ -3,7 +3,7 @@
  *
  * This only resolves names, and compiles nothing. So it also works for a module that only TLC can evaluate.
  */
-import { applyReplacements, namesModelValue } from '../check/constants.ts';
+import { applyReplacements, isDefinition, namesModelValue } from '../check/constants.ts';
 import { type Formula, partsOf } from '../check/formula.ts';
 import { type Complaint, isStackOverflow, SpecError, specError } from '../error.ts';
 import type { Compiler } from '../semantics/code.ts';
@@ -26,8 +26,17 @@ export interface ListedProperty {
   readonly about: readonly ('initial' | 'invariant' | 'step' | 'liveness' | 'end')[];
 }
 
+/** An entry of the configuration that changes a definition. */
+export interface ReplacedDefinition {
+  readonly name: string;
+  /** The new definition, unless the entry has a value or a form that only TLC reads. */
+  readonly by?: string;
+}
+
 export interface ModelOutline {
   readonly properties: readonly ListedProperty[];
+  /** The replacements that change the meaning of a property. */
+  readonly replacements: readonly ReplacedDefinition[];
   /** False for a module without variables, which has only assumptions. */
   readonly hasStates: boolean;
   readonly hasAssumptions: boolean;
@@ -40,6 +49,10 @@ export interface ModelOutline {
   readonly isRandom: boolean;
   /** True if a formula can end TLC's run, with `TLCSet("exit", TRUE)`. */
   readonly canExit: boolean;
+  /** True if the SPECIFICATION may rule out a behaviour that stutters forever. */
+  readonly hasFairness: boolean;
+  /** The modules with a PlusCal algorithm whose translation is not known to match it. */
+  readonly translations: readonly Module[];
 }
 
 /** @throws SpecError with each entry of the configuration that has no effect. */
@@ -66,6 +79,7 @@ interface ModelNames {
   /** False if a module has no file. TLC may still find it, in its jar or further down in the root's file. */
   readonly hasAllModules: boolean;
   readonly variables: readonly string[];
+  readonly replacements: readonly ReplacedDefinition[];
   readonly hasAssumptions: boolean;
 }
 
@@ -89,6 +103,9 @@ function resolveNames(root: Module, config: TlcConfig, library: Library): ModelN
     },
   );
   const scope = elaboration.scopeOf(root);
+  const replacements = config.constants
+    .filter((entry) => isDefinition(scope.find(entry.name)) && !namesModelValue(entry))
+    .map(({ name, to }) => ({ name, ...('definition' in to && { by: to.definition }) }));
   applyReplacements(scope, config, { module: root.name, variables });
   return {
     root,
@@ -97,6 +114,7 @@ function resolveNames(root: Module, config: TlcConfig, library: Library): ModelN
     modules: [...modules],
     hasAllModules,
     variables,
+    replacements: [...replacements, ...config.qualified.map(({ name }) => ({ name }))],
     hasAssumptions: elaboration.assumptions.length > 0,
   };
 }
@@ -163,15 +181,18 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
   const behaviour = behaviourIn(config);
   const entries = (keyword: string, formulas: readonly (ConfigName | null)[]): string[] =>
     formulas.flatMap((named) => (named === null ? [] : `${keyword} ${named.name}`));
+  const listed = ({ name }: ConfigName, about: ListedProperty['about']) => ({ name, about });
+  const claims = [...invariants, ...properties, ...postconditions];
+  const isUsedByClaim = ({ name }: ReplacedDefinition): boolean =>
+    anyHas(claims, (expr) => expr.type === 'apply' && expr.name === name);
+  const specification = config.specification && formulaOf(config.specification);
   return {
     properties: [
-      ...invariants.map(({ name }): ListedProperty => ({ name, about: ['invariant'] })),
-      ...properties.map((named) => ({
-        name: named.name,
-        about: subjectsOf(compiler, formulaOf(named)),
-      })),
-      ...postconditions.map(({ name }): ListedProperty => ({ name, about: ['end'] })),
+      ...invariants.map((named) => listed(named, ['invariant'])),
+      ...properties.map((named) => listed(named, subjectsOf(compiler, formulaOf(named)))),
+      ...postconditions.map((named) => listed(named, ['end'])),
     ],
+    replacements: names.replacements.filter(isUsedByClaim),
     hasStates: behaviour.length > 0,
     hasAssumptions,
     hasAssertions: anyHas(behaviour, isAssertion),
@@ -184,8 +205,12 @@ function outlineIn(config: TlcConfig, names: ModelNames): ModelOutline {
     ],
     isRandom: anyHas([...behaviour, ...constraintsIn(config)], isRandomChoice),
     canExit: anyHas([...behaviour, ...constraintsIn(config), ...invariants, ...properties], isExit),
+    hasFairness: specification !== null && subjectsOf(compiler, specification).includes('liveness'),
+    translations: names.modules.filter(({ text }) => HAS_TRANSLATION.test(text)),
   };
 }
+
+const HAS_TRANSLATION = /^(?=.*--(fair\s+)?algorithm\b).*\bBEGIN TRANSLATION\b/s;
 
 function behaviourIn({ specification, init, next }: TlcConfig): ConfigName[] {
   return [specification, init, next].filter((named) => named !== null);

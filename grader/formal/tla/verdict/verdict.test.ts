@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { type CheckEvidence, type CheckRequest, decideVerdict, outlineOfSteps } from './verdict.ts';
+import { folderLine } from './verdict-lines.ts';
 
 const REQUEST: CheckRequest = {
   folder: 'spec',
@@ -14,6 +15,7 @@ const EVIDENCE: CheckEvidence = {
   checked: ['Rises'],
   missedGoals: [],
   warnings: [],
+  doubts: [],
 };
 const walks = (behaviours: number, needsGoals: boolean) =>
   ({ extent: { kind: 'walks', behaviours, depth: 9, needsGoals } }) as const;
@@ -25,6 +27,7 @@ it.each<[Partial<CheckRequest>, Partial<CheckEvidence>, string[]]>([
   [{}, { states: 0 }, ['no states']],
   [{}, { queued: 1 }, ['queue']],
   [{}, { warnings: ['Careful'] }, ['warning']],
+  [{}, { doubts: [{ kind: 'no fair behaviour' }] }, ['no fair behaviour']],
   [{}, { checked: [] }, ['unchecked']],
   [{ leftOut: ['Rises'] }, { checked: [] }, []],
   [walks(4, false), {}, ['few walks']],
@@ -36,4 +39,12 @@ it.each<[Partial<CheckRequest>, Partial<CheckEvidence>, string[]]>([
 ])('the request %j with the evidence %j has the gaps %j', (request, evidence, kinds) => {
   const { passed, gaps } = decideVerdict({ ...REQUEST, ...request }, { ...EVIDENCE, ...evidence });
   expect([passed, gaps.map(({ kind }) => kind)]).toEqual([kinds.length === 0, kinds]);
+});
+
+it.each([
+  ['.', 'Checked in the current folder.'],
+  ['..', 'Checked in the parent folder.'],
+  ['../..', 'Checked in "../..".'],
+])('the folder %s does not run into the full stop', (folder, line) => {
+  expect(folderLine({ folder })).toBe(line);
 });
