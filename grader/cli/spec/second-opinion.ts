@@ -8,7 +8,7 @@ import { outcomeLine } from '../../formal/tla/report.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { leftToTlc } from '../../formal/tla/tlc/goals.ts';
 import type { Job } from '../../formal/tla/tlc/models.ts';
-import { serveTasks, TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
+import { serveTasks, TaskEnd, TaskProcess } from '../../sandbox/process/task-process.ts';
 import { taskWorkerArgs } from '../places.ts';
 
 interface OpinionOrder {
