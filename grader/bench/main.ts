@@ -196,7 +196,7 @@ async function compareCheckers(names: readonly string[]): Promise<void> {
   const { measureChecker } = await import('./checker.ts');
   const { canMeasure } = await import('./cost.ts');
   const { findByName } = await import('../cli/spec/model-names.ts');
-  const { tlcJar } = await import('../cli/spec/tlc-run.ts');
+  const { tlcJar } = await import('../cli/spec/tlc/tlc-run.ts');
   if (!canMeasure) throw new UsageError('bench --checker needs Linux.');
   const spec = inKit('spec');
   const models = await findByName(spec, names, {});

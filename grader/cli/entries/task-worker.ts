@@ -6,7 +6,7 @@ import { setFlagsFromString } from 'node:v8';
 import type { TaskKind } from '../places.ts';
 
 const SERVERS: Readonly<Record<TaskKind, () => Promise<void>>> = {
-  opinions: async () => (await import('../spec/second-opinion.ts')).serveOpinions(),
+  opinions: async () => (await import('../spec/tlc/second-opinion.ts')).serveOpinions(),
   models: async () => (await import('../spec/check-all.ts')).serveChecks(),
   mistakes: async () => (await import('../spec/mistake-trials.ts')).serveTrials(),
   conformance: async () => (await import('../spec/conformance.ts')).serveComparisons(),

@@ -22,7 +22,7 @@ export function addAgreement(program: CommandUnknownOpts): void {
       const { agreementCases, FILE, readAgreement, tlcVerdict } = await import(
         '../../formal/tla/tlc/agreement.ts'
       );
-      const { tlcJar } = await import('./tlc-run.ts');
+      const { tlcJar } = await import('./tlc/tlc-run.ts');
       const cases = await agreementCases();
       const unknown = names.find((name) => cases.every(({ job }) => job.name !== name));
       if (unknown !== undefined) throw new UsageError(`There is no case ${unknown} in ${FILE}.`);

@@ -1,6 +1,6 @@
 /** A verdict is about the user's own Raft: its choices, its steps and its lines. */
 import { expect, it } from 'vitest';
-import { BEYOND_RAFT } from '../../formal/conformance/shorter-walk.ts';
+import { BEYOND_RAFT } from '../../formal/conformance/shrink/shorter-walk.ts';
 import { specStates } from '../../formal/conformance/spec-state.ts';
 import { checkModel } from '../../formal/tla/check/check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';

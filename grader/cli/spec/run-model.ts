@@ -1,7 +1,7 @@
 /** Runs the kit's own checker on one model, and collects the evidence for its verdict. */
 import { getHeapStatistics } from 'node:v8';
-import { shorterStory } from '../../formal/conformance/shorter-story.ts';
-import { shorterWalk } from '../../formal/conformance/shorter-walk.ts';
+import { shorterStory } from '../../formal/conformance/shrink/shorter-story.ts';
+import { shorterWalk } from '../../formal/conformance/shrink/shorter-walk.ts';
 import { specStates } from '../../formal/conformance/spec-state.ts';
 import { checkModel, type Walks } from '../../formal/tla/check/check.ts';
 import type { Model } from '../../formal/tla/check/model.ts';

@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { inKit } from '../places.ts';
-import { describeEnding } from './tlc-lines.ts';
+import { describeEnding } from './tlc/tlc-lines.ts';
 
 const jar = process.env['TLA2TOOLS_JAR'] ?? '';
 const folder = mkdtempSync(join(tmpdir(), 'raft-spec-'));

@@ -68,7 +68,7 @@ Examples:
       if (options.distributed && names.length !== 1) {
         throw new UsageError('--distributed needs the name of one model.');
       }
-      const { checkTrace, checkWithTlc } = await import('./tlc-check.ts');
+      const { checkTrace, checkWithTlc } = await import('./tlc/tlc-check.ts');
       if (trace !== undefined) {
         if (names.length > 0)
           throw new UsageError(`--trace checks no model. Leave out ${names.join(' ')}.`);

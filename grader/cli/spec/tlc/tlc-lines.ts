@@ -1,24 +1,24 @@
 /** Describes what TLC has found: a counterexample of Raft, the disk or the service in words, and any other as its states. */
 
-import { visible } from '../../base/text/visible.ts';
-import type { SpecState } from '../../formal/conformance/spec-state.ts';
-import { ValueError } from '../../formal/tla/error.ts';
-import type { Lasso, State, TlcBehaviour } from '../../formal/tla/tlc/behaviour.ts';
-import type { Ending } from '../../formal/tla/tlc/ending.ts';
-import { unmarkedLines, warningsOf } from '../../formal/tla/tlc/messages.ts';
-import type { TlcRun } from '../../formal/tla/tlc/run.ts';
-import { readValue, UnreadableValue } from '../../formal/tla/values/read.ts';
-import type { CheckVerdict } from '../../formal/tla/verdict/verdict.ts';
-import { counted } from '../common/terminal.ts';
+import { visible } from '../../../base/text/visible.ts';
+import type { SpecState } from '../../../formal/conformance/spec-state.ts';
+import { ValueError } from '../../../formal/tla/error.ts';
+import type { Lasso, State, TlcBehaviour } from '../../../formal/tla/tlc/behaviour.ts';
+import type { Ending } from '../../../formal/tla/tlc/ending.ts';
+import { unmarkedLines, warningsOf } from '../../../formal/tla/tlc/messages.ts';
+import type { TlcRun } from '../../../formal/tla/tlc/run.ts';
+import { readValue, UnreadableValue } from '../../../formal/tla/values/read.ts';
+import type { CheckVerdict } from '../../../formal/tla/verdict/verdict.ts';
+import { counted } from '../../common/terminal.ts';
 import {
   type CheckOrigin,
   describeCounterexample,
   eventNumber,
   isOfRaft,
-} from './counterexample.ts';
-import { diskStory, isOfDisk } from './disk-story.ts';
-import { byNumber, byState, type PrintedRun } from './printed-run.ts';
-import { isOfService, serviceStory } from './service-story.ts';
+} from '../counterexample.ts';
+import { diskStory, isOfDisk } from '../disk-story.ts';
+import { byNumber, byState, type PrintedRun } from '../printed-run.ts';
+import { isOfService, serviceStory } from '../service-story.ts';
 
 /** The number of lines of `Print` that are shown. An action can print in every state. */
 const PRINTED_MAX = 50;

@@ -6,12 +6,12 @@
  * out. The model itself computes each replayed step, so the result is a real behaviour of the model, even if a user has
  * changed `Raft.tla`.
  */
-import type { Model } from '../tla/check/model.ts';
-import { type CheckResult, evaluationError, type TraceState } from '../tla/check/outcome.ts';
-import { SpecError, ValueError } from '../tla/error.ts';
-import type { Job } from '../tla/tlc/models.ts';
-import { withoutChance } from '../tla/tlc/replay-walk.ts';
-import { Func, type Value } from '../tla/values/value.ts';
+import type { Model } from '../../tla/check/model.ts';
+import { type CheckResult, evaluationError, type TraceState } from '../../tla/check/outcome.ts';
+import { SpecError, ValueError } from '../../tla/error.ts';
+import type { Job } from '../../tla/tlc/models.ts';
+import { withoutChance } from '../../tla/tlc/replay-walk.ts';
+import { Func, type Value } from '../../tla/values/value.ts';
 import {
   messagesIn,
   receivedIn,
@@ -19,8 +19,8 @@ import {
   sentIn,
   specStates,
   variable,
-} from './spec-state.ts';
-import { field, set } from './values.ts';
+} from '../spec-state.ts';
+import { field, set } from '../values.ts';
 
 /**
  * The actions that `MCWide.tla` adds to `Raft.tla`. A counterexample with one of them may not be a behaviour of the

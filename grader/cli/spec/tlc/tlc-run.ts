@@ -1,27 +1,27 @@
 /** Runs TLC as a request demands, and collects what the verdict needs to know. */
-import type { StateCounts } from '../../formal/tla/check/search.ts';
-import { type Coverage, coverageOf } from '../../formal/tla/tlc/coverage.ts';
-import { needsWalks, WALK_DEPTH } from '../../formal/tla/tlc/default-check.ts';
-import { runDistributed } from '../../formal/tla/tlc/distributed.ts';
-import type { ObservedRun } from '../../formal/tla/tlc/evidence.ts';
-import { leftToTlc, watched } from '../../formal/tla/tlc/goals.ts';
-import { initialStatesJob } from '../../formal/tla/tlc/initial-states.ts';
-import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
-import { askVersion, hasBug, PRINTS_COMPONENTS } from '../../formal/tla/tlc/known-bugs.ts';
-import type { Job } from '../../formal/tla/tlc/models.ts';
-import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
+import type { StateCounts } from '../../../formal/tla/check/search.ts';
+import { type Coverage, coverageOf } from '../../../formal/tla/tlc/coverage.ts';
+import { needsWalks, WALK_DEPTH } from '../../../formal/tla/tlc/default-check.ts';
+import { runDistributed } from '../../../formal/tla/tlc/distributed.ts';
+import type { ObservedRun } from '../../../formal/tla/tlc/evidence.ts';
+import { leftToTlc, watched } from '../../../formal/tla/tlc/goals.ts';
+import { initialStatesJob } from '../../../formal/tla/tlc/initial-states.ts';
+import { findJar, NoTlc } from '../../../formal/tla/tlc/jar.ts';
+import { askVersion, hasBug, PRINTS_COMPONENTS } from '../../../formal/tla/tlc/known-bugs.ts';
+import type { Job } from '../../../formal/tla/tlc/models.ts';
+import { withNewActions } from '../../../formal/tla/tlc/new-actions.ts';
 import {
   behavioursPerWorker,
   type RunOptions,
   removeRun,
   runTlc,
   TLC_DEPTH,
-} from '../../formal/tla/tlc/run.ts';
-import type { CheckExtent, CheckRequest } from '../../formal/tla/verdict/verdict.ts';
-import { UsageError } from '../command-line.ts';
-import { print } from '../common/terminal.ts';
-import { inKit } from '../places.ts';
-import type { ModelSelection } from './model-names.ts';
+} from '../../../formal/tla/tlc/run.ts';
+import type { CheckExtent, CheckRequest } from '../../../formal/tla/verdict/verdict.ts';
+import { UsageError } from '../../command-line.ts';
+import { print } from '../../common/terminal.ts';
+import { inKit } from '../../places.ts';
+import type { ModelSelection } from '../model-names.ts';
 import { findDoubts } from './tlc-doubts.ts';
 
 /** The options of `raft-lab spec tlc`. */

@@ -7,39 +7,39 @@
  */
 
 import { join } from 'node:path';
-import { visible } from '../../base/text/visible.ts';
-import { traceJob } from '../../formal/conformance/trace-job.ts';
-import { checkModel } from '../../formal/tla/check/check.ts';
-import { SpecError } from '../../formal/tla/error.ts';
-import { outcomeLine } from '../../formal/tla/report.ts';
-import { type Coverage, coverageLines, mergeCoverage } from '../../formal/tla/tlc/coverage.ts';
-import { leftOutProperties } from '../../formal/tla/tlc/default-check.ts';
-import { jobOutline, loadJob } from '../../formal/tla/tlc/embedded.ts';
-import type { Ending } from '../../formal/tla/tlc/ending.ts';
-import { tlcEvidence } from '../../formal/tla/tlc/evidence.ts';
-import { leftToTlc } from '../../formal/tla/tlc/goals.ts';
-import { FAIRNESS_CHECK, withModelChecks } from '../../formal/tla/tlc/model-checks.ts';
-import { usesLiveSpec } from '../../formal/tla/tlc/models.ts';
-import { removeRun, type TlcRun } from '../../formal/tla/tlc/run.ts';
-import type { ModelOutline } from '../../formal/tla/verdict/outline.ts';
+import { visible } from '../../../base/text/visible.ts';
+import { traceJob } from '../../../formal/conformance/trace-job.ts';
+import { checkModel } from '../../../formal/tla/check/check.ts';
+import { SpecError } from '../../../formal/tla/error.ts';
+import { outcomeLine } from '../../../formal/tla/report.ts';
+import { type Coverage, coverageLines, mergeCoverage } from '../../../formal/tla/tlc/coverage.ts';
+import { leftOutProperties } from '../../../formal/tla/tlc/default-check.ts';
+import { jobOutline, loadJob } from '../../../formal/tla/tlc/embedded.ts';
+import type { Ending } from '../../../formal/tla/tlc/ending.ts';
+import { tlcEvidence } from '../../../formal/tla/tlc/evidence.ts';
+import { leftToTlc } from '../../../formal/tla/tlc/goals.ts';
+import { FAIRNESS_CHECK, withModelChecks } from '../../../formal/tla/tlc/model-checks.ts';
+import { usesLiveSpec } from '../../../formal/tla/tlc/models.ts';
+import { removeRun, type TlcRun } from '../../../formal/tla/tlc/run.ts';
+import type { ModelOutline } from '../../../formal/tla/verdict/outline.ts';
 import {
   type CheckRequest,
   type CheckVerdict,
   decideVerdict,
   outlineOfSteps,
-} from '../../formal/tla/verdict/verdict.ts';
-import { coveredLine, folderLine, gapLines } from '../../formal/tla/verdict/verdict-lines.ts';
-import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
-import { shellWord } from '../../run/report/replay-hint.ts';
-import { SubmissionError } from '../../run/submission-error.ts';
-import { readRecording } from '../../trace/lines.ts';
-import { refuseOn, UsageError } from '../command-line.ts';
-import { counted, paint, print } from '../common/terminal.ts';
-import { inReader, readTraceText } from '../common/trace-file.ts';
-import { folderWords } from './folder.ts';
-import { argumentsFor, isFile, type NamedModel, requestFor } from './model-names.ts';
-import { caveatLines, foreignLine, stepThrows } from './own-run.ts';
-import type { NameStep } from './printed-run.ts';
+} from '../../../formal/tla/verdict/verdict.ts';
+import { coveredLine, folderLine, gapLines } from '../../../formal/tla/verdict/verdict-lines.ts';
+import { VALIDATE_TRACE } from '../../../grade/trace-file.ts';
+import { shellWord } from '../../../run/report/replay-hint.ts';
+import { SubmissionError } from '../../../run/submission-error.ts';
+import { readRecording } from '../../../trace/lines.ts';
+import { refuseOn, UsageError } from '../../command-line.ts';
+import { counted, paint, print } from '../../common/terminal.ts';
+import { inReader, readTraceText } from '../../common/trace-file.ts';
+import { folderWords } from '../folder.ts';
+import { argumentsFor, isFile, type NamedModel, requestFor } from '../model-names.ts';
+import { caveatLines, foreignLine, stepThrows } from '../own-run.ts';
+import type { NameStep } from '../printed-run.ts';
 import {
   extensionIn,
   kindLine,
@@ -47,8 +47,8 @@ import {
   madeUpLines,
   PROVED,
   provedLines,
-} from './property-kinds.ts';
-import { isMemoryFull } from './run-model.ts';
+} from '../property-kinds.ts';
+import { isMemoryFull } from '../run-model.ts';
 import { describeEnding, printedLines, readStates, warningLines } from './tlc-lines.ts';
 import { observeTlc, type TlcOptions, tlcExtent, tlcJar } from './tlc-run.ts';
 

@@ -5,13 +5,13 @@
  * then change, so each delivery takes the message that its sender has sent this time. A step that is no longer possible
  * is skipped, so an event takes its messages with it. If the same property still fails, the steps stay out.
  */
-import type { Model } from '../tla/check/model.ts';
-import { type CheckResult, evaluationError } from '../tla/check/outcome.ts';
-import { SpecError } from '../tla/error.ts';
-import type { Job } from '../tla/tlc/models.ts';
-import { Func, type Value } from '../tla/values/value.ts';
-import { messagesIn, type SpecState, sentIn, specStates, variable } from './spec-state.ts';
-import { field, record, set } from './values.ts';
+import type { Model } from '../../tla/check/model.ts';
+import { type CheckResult, evaluationError } from '../../tla/check/outcome.ts';
+import { SpecError } from '../../tla/error.ts';
+import type { Job } from '../../tla/tlc/models.ts';
+import { Func, type Value } from '../../tla/values/value.ts';
+import { messagesIn, type SpecState, sentIn, specStates, variable } from '../spec-state.ts';
+import { field, record, set } from '../values.ts';
 
 type BrokenStory = Extract<CheckResult, { readonly property: string }>;
 

@@ -2,14 +2,14 @@
  * Repeats a search of TLC with the kit's own checker. It runs in a child process, because a model that TLC evaluates
  * lazily can take it too much time or memory, and because the model's `Print` must not appear twice.
  */
-import { checkModel } from '../../formal/tla/check/check.ts';
-import { AssumptionError } from '../../formal/tla/error.ts';
-import { outcomeLine } from '../../formal/tla/report.ts';
-import { loadJob } from '../../formal/tla/tlc/embedded.ts';
-import { leftToTlc } from '../../formal/tla/tlc/goals.ts';
-import type { Job } from '../../formal/tla/tlc/models.ts';
-import { serveTasks, TaskEnd, TaskProcess } from '../../sandbox/process/task-process.ts';
-import { taskWorkerArgs } from '../places.ts';
+import { checkModel } from '../../../formal/tla/check/check.ts';
+import { AssumptionError } from '../../../formal/tla/error.ts';
+import { outcomeLine } from '../../../formal/tla/report.ts';
+import { loadJob } from '../../../formal/tla/tlc/embedded.ts';
+import { leftToTlc } from '../../../formal/tla/tlc/goals.ts';
+import type { Job } from '../../../formal/tla/tlc/models.ts';
+import { serveTasks, TaskEnd, TaskProcess } from '../../../sandbox/process/task-process.ts';
+import { taskWorkerArgs } from '../../places.ts';
 
 interface OpinionOrder {
   readonly folder: string;

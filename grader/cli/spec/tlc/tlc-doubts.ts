@@ -1,11 +1,11 @@
 /** Looks for reasons to distrust a run in which TLC has found no error. */
-import { fairBehaviourJob } from '../../formal/tla/tlc/fair-behaviour.ts';
-import { fullComponentIn, hasBug } from '../../formal/tla/tlc/known-bugs.ts';
-import { versionOf } from '../../formal/tla/tlc/messages.ts';
-import type { Job } from '../../formal/tla/tlc/models.ts';
-import { removeRun, type TlcRun } from '../../formal/tla/tlc/run.ts';
-import type { CheckDoubt, CheckRequest } from '../../formal/tla/verdict/verdict.ts';
-import { print } from '../common/terminal.ts';
+import { fairBehaviourJob } from '../../../formal/tla/tlc/fair-behaviour.ts';
+import { fullComponentIn, hasBug } from '../../../formal/tla/tlc/known-bugs.ts';
+import { versionOf } from '../../../formal/tla/tlc/messages.ts';
+import type { Job } from '../../../formal/tla/tlc/models.ts';
+import { removeRun, type TlcRun } from '../../../formal/tla/tlc/run.ts';
+import type { CheckDoubt, CheckRequest } from '../../../formal/tla/verdict/verdict.ts';
+import { print } from '../../common/terminal.ts';
 import { askSecondOpinion } from './second-opinion.ts';
 
 interface DoubtedRun {

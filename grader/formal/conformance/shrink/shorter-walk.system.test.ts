@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { labs } from '../../../labs/index.ts';
-import { checkModel } from '../tla/check/check.ts';
-import { loadJob } from '../tla/tlc/embedded.ts';
-import { modelJob, weakeningJob } from '../tla/tlc/models.ts';
-import { traceOf } from './counterexample.ts';
+import { labs } from '../../../../labs/index.ts';
+import { checkModel } from '../../tla/check/check.ts';
+import { loadJob } from '../../tla/tlc/embedded.ts';
+import { modelJob, weakeningJob } from '../../tla/tlc/models.ts';
+import { traceOf } from '../counterexample.ts';
+import { specStates } from '../spec-state.ts';
+import { spec } from '../trace-check.test-helper.ts';
+import { checkTrace } from '../trace-check.ts';
 import { shorterWalk } from './shorter-walk.ts';
-import { specStates } from './spec-state.ts';
-import { spec } from './trace-check.test-helper.ts';
-import { checkTrace } from './trace-check.ts';
 
 // Each seed gives a long walk, because a short one has few steps to leave out.
 it.each([
