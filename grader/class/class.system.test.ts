@@ -47,7 +47,7 @@ describe('a class', () => {
       'ada,7,7,7,',
       'bob,7,4,4,',
       'cleo,7,4,4,',
-      'dan,7,0,0,',
+      'dan,7,0,0,"no scenario was judged, because the function restart is not written yet"',
       expect.stringMatching(/^eve,7,0,0,raft\.ts:1: [^"]+$/),
       '',
     ]);
@@ -73,7 +73,7 @@ describe('a class', () => {
     const page = readFileSync(join(whole, 'submissions/bob/failures.html'), 'utf8');
     expect(page).toContain('<section id="2A.11" tabindex="-1">');
     expect(page).toContain('href="traces/2A.11-seed-1.jsonl.gz"');
-    expect(page).toContain('href="pictures/2A.11-seed-1.html"');
+    expect(page).toContain('href="pictures/2A.11-seed-1.html?submission=bob&amp;scenario=2A.11"');
     const picture = readFileSync(join(whole, 'submissions/bob/pictures/2A.11-seed-1.html'), 'utf8');
     expect(flightIn(picture).about.specification).not.toEqual([]);
     const stub = readFileSync(join(whole, 'submissions/dan/student.txt'), 'utf8');

@@ -10,7 +10,7 @@ import { basename, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { specError } from '../error.ts';
 import type { Module } from '../syntax/ast.ts';
-import { findJar, NoTlc } from './jar.ts';
+import { findInstalledJar } from './installed-jar.ts';
 
 /** Captures the checksum of the algorithm, and the translation. */
 const TRANSLATION =
@@ -31,10 +31,8 @@ export async function confirmTranslation({ text, at }: Module): Promise<boolean>
   const old = TRANSLATION.exec(text);
   if (old === null) return false;
   const place = { ...at, line: text.slice(0, old.index).split('\n').length, column: 1 };
-  const jar = await findJar(process.env).catch((error: unknown) => {
-    if (!(error instanceof NoTlc)) throw error;
-  });
-  if (jar === undefined) return false;
+  const jar = await findInstalledJar(process.env);
+  if (jar === null) return false;
   const file = basename(at.file);
   const command = `java -cp ${jar} pcal.trans -nocfg ${file}`;
   const fresh = TRANSLATION.exec((await translate(text, file, jar)) ?? '');
