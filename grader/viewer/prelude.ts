@@ -3,8 +3,8 @@ import { keepPage } from './offline/keep-page.ts';
 import { SERVE_COMMAND, SITE_ADDRESS } from './serving.ts';
 
 // The lab page has a cache of its own, so its script element lacks `data-keeps-page`.
-const { keepsPage, worker, files } = document.currentScript?.dataset ?? {};
-if (keepsPage !== undefined) keepPage({ worker, files: files?.split(' ') });
+const { keepsPage, worker } = document.currentScript?.dataset ?? {};
+if (keepsPage !== undefined) keepPage(worker);
 
 // A browser loads no module from a file.
 addEventListener('DOMContentLoaded', () => {

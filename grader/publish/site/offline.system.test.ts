@@ -28,18 +28,18 @@ withBrowser('the site without a network', () => {
     server.close().closeAllConnections();
   });
 
-  /** Waits until the browser has the worker, and each file that the page and its frames have loaded. */
-  async function waitUntilStored(): Promise<void> {
-    const isStored = async (): Promise<boolean> => {
-      await navigator.serviceWorker.ready;
-      const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
-      const keys = await (await caches.open('raft-lab-visited')).keys();
-      const keyOf = (address: string) =>
-        new URL(address).pathname.replace(/(index)?(\.html)?$/, '');
-      const stored = keys.map(({ url }) => keyOf(url));
-      return [location.href, ...loaded].every((address) => stored.includes(keyOf(address)));
+  /** Waits until the browser has the worker, and each of these files. */
+  async function waitUntilStored(addresses: readonly string[]): Promise<void> {
+    const keyOf = (address: string) => new URL(address).pathname.replace(/(index)?(\.html)?$/, '');
+    const findMissing = async (): Promise<readonly string[]> => {
+      const stored = await page.evaluate(async () => {
+        await navigator.serviceWorker.ready;
+        return (await (await caches.open('raft-lab-visited')).keys()).map(({ url }) => url);
+      });
+      const loaded = addresses.filter((address) => address.startsWith(root));
+      return loaded.map(keyOf).filter((key) => !stored.map(keyOf).includes(key));
     };
-    for (const frame of page.frames()) await expect.poll(() => frame.evaluate(isStored)).toBe(true);
+    await expect.poll(findMissing, { timeout: 60_000 }).toEqual([]);
   }
 
   async function withoutServer(visit: () => Promise<void>): Promise<void> {
@@ -55,13 +55,24 @@ withBrowser('the site without a network', () => {
     ['break-raft.html', () => page.locator('[data-move=t1]').waitFor()],
     ['', () => page.frameLocator('iframe').locator('svg').first().waitFor()],
     ['playground.html', () => page.frameLocator('iframe').getByText('term 0').first().waitFor()],
+    [
+      'specification/change.html',
+      async () => {
+        const frame = page.frameLocator('iframe');
+        await frame.getByLabel('Change', { exact: true }).selectOption('ForgetsItsVote');
+        await frame.getByRole('button', { name: 'Check' }).click();
+        await frame.getByRole('status').filter({ hasText: '✗' }).waitFor();
+      },
+    ],
     ['labs/2a.html', () => page.getByRole('heading', { name: 'Step 3: Vote' }).waitFor()],
   ];
 
   it.each(VISITS)('opens /%s after one visit', async (path, waitForContent) => {
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(request.url()));
     await page.goto(root + path);
     await waitForContent();
-    await waitUntilStored();
+    await waitUntilStored(requested);
     await withoutServer(async () => {
       await page.reload();
       await waitForContent();

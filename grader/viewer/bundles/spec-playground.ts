@@ -90,7 +90,8 @@ const MODELS: readonly ModelForPage[] = [
  */
 export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string | Uint8Array>> {
   const grammar = await readFile(resolve('@tlaplus/tree-sitter-tlaplus/tree-sitter-tlaplus.wasm'));
-  const files = new Map<string, string | Uint8Array>([
+  return new Map<string, string | Uint8Array>([
+    ['index.html', PAGE],
     ...(await scripts()).files,
     ['examples.json', JSON.stringify(await examples())],
     ['modules.json', JSON.stringify(await parsedModules())],
@@ -98,21 +99,18 @@ export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string 
     // Not every server compresses WebAssembly, and this is 5 MB of it.
     ['grammar.bin', gzipSync(grammar, { level: 9 })],
   ]);
-  return files.set('index.html', pageWith([...files.keys()]));
 }
 
-/** Returns the page. Its policy allows inline styles, because the editor adds its own. */
-function pageWith(files: readonly string[]): string {
-  return htmlPage({
-    title: 'Break a rule of Raft',
-    policy: "default-src 'self'; style-src 'self' 'unsafe-inline'",
-    head: [
-      '<link rel="stylesheet" href="style.css">',
-      `<script src="prelude.js" data-keeps-page data-files="${files.join(' ')}"></script>`,
-    ],
-    body: ['<script type="module" src="spec-playground.js"></script>'],
-  });
-}
+/** The policy allows inline styles, because the editor adds its own. */
+const PAGE = htmlPage({
+  title: 'Break a rule of Raft',
+  policy: "default-src 'self'; style-src 'self' 'unsafe-inline'",
+  head: [
+    '<link rel="stylesheet" href="style.css">',
+    '<script src="prelude.js" data-keeps-page></script>',
+  ],
+  body: ['<script type="module" src="spec-playground.js"></script>'],
+});
 
 /**
  * Bundles the page, its worker and its style. The parser is a file of its own, which the worker loads if it is needed.

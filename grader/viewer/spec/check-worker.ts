@@ -13,7 +13,13 @@ import type { Module } from '../../formal/tla/syntax/ast.ts';
 import { parseConfig } from '../../formal/tla/syntax/config.ts';
 import { openParser } from '../../formal/tla/syntax/parse.ts';
 import { brokenText } from './broken.ts';
-import type { CheckedSpec, CheckResponse, ModelRun, SpecPageRequest } from './protocol.ts';
+import type {
+  CheckedSpec,
+  CheckResponse,
+  ModelRun,
+  SpecPageRequest,
+  WorkerFiles,
+} from './protocol.ts';
 
 /** The modules of the specification, parsed when the site was built. */
 type Modules = Readonly<Record<string, Module>>;
@@ -22,6 +28,8 @@ addEventListener('message', async ({ data }: MessageEvent<SpecPageRequest>) => {
   try {
     const modules: Modules = await (await fetchBeside('modules.json')).json();
     const model = await compileRequest(data, modules);
+    const addresses = performance.getEntriesByType('resource').map(({ name }) => name);
+    sendToPage({ does: 'load', addresses });
     sendToPage({ does: 'end', ...checkModel(model, modules) });
   } catch (error) {
     if (error instanceof SpecError) sendToPage({ does: 'refuse', complaints: error.complaints });
@@ -31,7 +39,7 @@ addEventListener('message', async ({ data }: MessageEvent<SpecPageRequest>) => {
   }
 });
 
-function sendToPage(response: CheckResponse): void {
+function sendToPage(response: CheckResponse | WorkerFiles): void {
   postMessage(response);
 }
 

@@ -64,3 +64,9 @@ export interface ModelRun {
   readonly run: RunInfo;
   readonly events: readonly TraceEvent[];
 }
+
+/** The addresses of the files that the worker has loaded. The page cannot observe them, but keeps them for use offline. */
+export interface WorkerFiles {
+  readonly does: 'load';
+  readonly addresses: readonly string[];
+}

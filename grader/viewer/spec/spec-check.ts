@@ -1,6 +1,7 @@
 /** One check at a time, in a Web Worker. */
 import { signal } from '@preact/signals';
-import type { CheckResponse, SpecPageRequest } from './protocol.ts';
+import { keepFile } from '../offline/keep-page.ts';
+import type { CheckResponse, SpecPageRequest, WorkerFiles } from './protocol.ts';
 
 export class SpecCheck {
   /** The last message of the worker; `null` before the first check, and after a stopped one. */
@@ -18,7 +19,11 @@ export class SpecCheck {
     this.response.value = { does: 'search', distinct: 0 };
     this.raft.value = request.raft;
     this.#worker = new Worker(new URL('./check-worker.js', import.meta.url), { type: 'module' });
-    this.#worker.onmessage = ({ data }: MessageEvent<CheckResponse>) => {
+    this.#worker.onmessage = ({ data }: MessageEvent<CheckResponse | WorkerFiles>) => {
+      if (data.does === 'load') {
+        for (const address of data.addresses) keepFile(address);
+        return;
+      }
       if (data.does !== 'search') this.#end();
       this.response.value = data;
     };

@@ -73,7 +73,8 @@ withBrowser('the playground of the specification', () => {
     };
 
     it('loads at most 170 KB before the first check', () => {
-      const sizes = requests.map((url) => {
+      // The page asks for each file once more to keep it for use offline, and takes it from the browser's cache then.
+      const sizes = [...new Set(requests)].map((url) => {
         const file = files.get(url.slice(address().length) || 'index.html');
         return gzipSync(file ?? '').length;
       });

@@ -123,13 +123,18 @@ it('refuses a property that uses a definition which the link replaces', () => {
 
 it.each([
   ['between strings with the signs of a comment', 'A = "(*" IsQuorum <- Always B = "*)"', true],
-  ['after a string with an escaped quote', R`A = "\" (*" IsQuorum <- Always B = "*)"`, true],
-  ['after a string with the sign of a line comment', R`A = "\\*" IsQuorum <- Always`, true],
   ['in a nested comment', R`(* (* *) IsQuorum <- Always \* *) A = 1`, false],
 ])('reads a replacement %s as TLC does', (_, text, isRead) => {
   const { constants } = parseConfig(`CONSTANTS ${text}`, 'M.cfg');
   expect(constants.some(({ name }) => name === 'IsQuorum')).toBe(isRead);
 });
+
+it.each([R`A = "\" (*" IsQuorum <- Always B = "*)"`, R`A = "\\*" IsQuorum <- Always`])(
+  'lets no backslash in a string hide the replacement in %s',
+  (text) => {
+    expect(() => parseConfig(`CONSTANTS ${text}`, 'M.cfg')).toThrow('a string cannot contain');
+  },
+);
 
 const jar = process.env['TLA2TOOLS_JAR'] ?? '';
 if (jar !== '' && !(await execa('java', ['-version'], { reject: false })).failed) {
