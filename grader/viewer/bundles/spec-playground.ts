@@ -93,6 +93,8 @@ export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string 
   return new Map<string, string | Uint8Array>([
     ['index.html', PAGE],
     ...(await scripts()).files,
+    // It is no module, so it cannot share code with the others.
+    ...(await browserBundle({ entryPoints: ['grader/viewer/prelude.ts'], format: 'iife' })).files,
     ['examples.json', JSON.stringify(await examples())],
     ['modules.json', JSON.stringify(await parsedModules())],
     ['web-tree-sitter.wasm', await readFile(resolve('web-tree-sitter/web-tree-sitter.wasm'))],
@@ -121,7 +123,6 @@ function scripts(): Promise<BrowserBundle> {
       'spec-playground': 'grader/viewer/spec/spec-playground.tsx',
       'check-worker': 'grader/viewer/spec/check-worker.ts',
       style: 'grader/viewer/spec/style.css',
-      prelude: 'grader/viewer/prelude.ts',
     },
     splitting: true,
     // web-tree-sitter imports these modules only under Node.
