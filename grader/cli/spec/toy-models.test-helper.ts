@@ -118,7 +118,10 @@ export async function expectHonestVerdicts(toy: Toy, command: readonly string[])
   // Only the newest builds of TLC can check liveness in random walks.
   const walksLiveness =
     toy.claim === 'liveness' && command.length > 0 && toy.options.includes('--simulate');
-  if (walksLiveness && right.code === 1) return expect(right.text).toContain('without --simulate');
+  if (walksLiveness && right.code === 1) {
+    expect(right.text).toContain('without --simulate');
+    return;
+  }
   const needsTlc = toy.claim === 'liveness' && command.length === 0;
   const limit = toy.options.includes('--states') ? Number(toy.options[1]) : Infinity;
   expect(right.code, right.text).toBe(needsTlc || limit < toy.size ? 1 : 0);

@@ -72,11 +72,9 @@ it('a correct Raft starts no further worker', async () => {
 
 it('a Raft that kills its workers on a sound machine has a verdict, and the rest is not played', async () => {
   const code = `const parse = JSON.parse;
-    const { writeSync } = await import('node:fs');
     JSON.parse = (text) => {
       const value = parse(text);
-      if (value?.rafts?.bundle.name !== 'reference') return value;
-      writeSync(3, '${READY}');
+      if (value?.code?.bundle.name !== 'reference') return value;
       process.exit(134);
     };
     await import(${JSON.stringify(programs.worker)});`;

@@ -39,7 +39,7 @@ withBrowser('the site without a network', () => {
       const loaded = addresses.filter((address) => address.startsWith(root));
       return loaded.map(keyOf).filter((key) => !stored.map(keyOf).includes(key));
     };
-    await expect.poll(findMissing, { timeout: 60_000 }).toEqual([]);
+    await expect.poll(findMissing).toEqual([]);
   }
 
   async function withoutServer(visit: () => Promise<void>): Promise<void> {
@@ -54,7 +54,15 @@ withBrowser('the site without a network', () => {
   const VISITS: readonly (readonly [string, () => Promise<unknown>])[] = [
     ['break-raft.html', () => page.locator('[data-move=t1]').waitFor()],
     ['', () => page.frameLocator('iframe').locator('svg').first().waitFor()],
-    ['playground.html', () => page.frameLocator('iframe').getByText('term 0').first().waitFor()],
+    [
+      'playground.html',
+      () =>
+        page
+          .frameLocator('iframe')
+          .getByRole('button', { name: /: leader/ })
+          .first()
+          .waitFor(),
+    ],
     [
       'specification/change.html',
       async () => {
