@@ -57,8 +57,8 @@ export async function whileBuilding<Built>(
  */
 export function announced(workers: Workers, line: StatusLine): Workers {
   return {
-    open(folder, signal, mains = [RAFT_FILE]) {
-      const open = () => workers.open(folder, signal, mains);
+    open(folder, signal, mains = [RAFT_FILE], setting = {}) {
+      const open = () => workers.open(folder, signal, mains, setting);
       const current: StatusLine = {
         show(text) {
           if (!signal.aborted) line.show(text);
