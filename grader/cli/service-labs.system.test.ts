@@ -28,6 +28,20 @@ it.each(['3A.1', 'replicas-agree', 'bounded'])('hint knows %s', async (name) => 
   expect((await raftLab('hint', name, '--stage', '2')).text).toMatch(/: where to look/);
 });
 
+it('--raft own runs the service on the Raft beside it', async () => {
+  const folder = newFolder();
+  cpSync('reference', folder, { recursive: true });
+  const election = join(folder, 'election.ts');
+  const neverVotes = readFileSync(election, 'utf8').replace(
+    'const grant = ',
+    'const grant = false && ',
+  );
+  writeFileSync(election, neverVotes);
+  const lab = ['lab', '--test', '3B.1', '--folder', folder];
+  expect((await raftLab(...lab)).code).toBe(0);
+  expect((await raftLab(...lab, '--raft', 'own')).code).toBe(1);
+});
+
 /** The model solution of lab 3A beside a Raft that does not compile. */
 async function writeService(folder: string, isWrong: boolean): Promise<string> {
   await writeFiles(folder, await solutionFiles('3A'));
