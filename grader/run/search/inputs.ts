@@ -16,7 +16,10 @@ import { type Asking, RandomAdministrator, throughPreVote } from './extensions.t
 import type { NextStep, SearchRun } from './search-run.ts';
 import type { WalkAction, WalkProfile } from './walk-profile.ts';
 
-/** Commands that are easily mistaken for something else, or for a missing value. */
+/**
+ * Commands that are easily mistaken for something else, or for a missing value. The search also runs without a lab, as
+ * in the playground, so it has this sample of its own. The scenarios use the full list, `labs/shared/extremes.ts`.
+ */
 const ODD_COMMANDS: readonly Json[] = [
   null,
   0,
