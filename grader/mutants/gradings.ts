@@ -66,8 +66,7 @@ export interface GradingResult {
   readonly failures: readonly ScenarioFailure[];
   /**
    * The number of seeds with which the first failed scenario fails, counted up to {@link SEEDS_MIN}; infinite for a
-   * search. A scenario with fewer seeds than that is played with further ones. Only the extent `first-base` counts them;
-   * otherwise this is 0.
+   * search. Only the extent `first-base` counts them; otherwise this is 0.
    */
   readonly seeds: number;
   /** The passed run with the most tries; `null` if no run passed. */
@@ -232,10 +231,8 @@ interface ScenarioRuns extends PlayableScenario {
 function countFailingSeeds(part: ScenarioRuns, first: number): number {
   const { scenario, playSeed, base, seeds, ignoresCrashes } = part;
   if (scenario.search !== undefined) return Number.POSITIVE_INFINITY;
-  // A long scenario can have a single seed. It finds a bug firmly only if the next seeds all fail, too.
-  const end = base + (seeds ?? Math.max(scenario.seeds, SEEDS_MIN));
   let failed = 1;
-  for (let seed = first + 1; seed < end; seed += 1) {
+  for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {
     if (failed === SEEDS_MIN) break;
     if (isFailure(playSeed(seed), ignoresCrashes)) failed += 1;
   }

@@ -5,7 +5,6 @@ import { mutants } from './mutants.ts';
 import { isMisjudged, mutationTest } from './mutation-test.ts';
 import { mutantWith } from './rafts.test-helper.ts';
 import { resultLine } from './report.ts';
-import { wrongServices } from './services.ts';
 
 describe('the result of a mutant names the fewest scenarios that find it in a grading', () => {
   it.each([
@@ -21,12 +20,6 @@ describe('the result of a mutant names the fewest scenarios that find it in a gr
     });
     expect(result && resultLine(result)).toContain(text);
   });
-});
-
-it('a scenario with one seed finds a bug firmly if the next two seeds fail too', async () => {
-  const rafts = wrongServices.filter(({ id }) => id === 'long-value-is-cut');
-  const [result] = await mutationTest({ rafts, labs: ['3A'], only: ['3A.3'], bases: [1] });
-  expect(result && resultLine(result)).toContain('killed by 1 scenario with 3 seeds or more');
 });
 
 describe('a crash', () => {

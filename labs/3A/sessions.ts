@@ -127,7 +127,7 @@ export const sessions = serviceScenarios(defaults, {
       an append, and to a put of each unusual key and value. Then forty others come. Every retry must be recognized, at
       last that of the absent client. Nothing limits the sessions in this lab.`,
     points: 4,
-    seeds: 1,
+    seeds: 3,
     play(stage, world) {
       const [absent, busy, other] = [stage.regular(), stage.regular(), stage.regular()];
       absent.missesReplyTo(append('x', 'a'));

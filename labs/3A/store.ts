@@ -49,7 +49,6 @@ export const store = serviceScenarios(defaults, {
     story: `Some keys look like numbers, or like names that a language reserves. Each is a key of its own. The empty
       string is a key and a value: it is not the same as \`null\`. Keys and values can also be very long, and can
       have quotes, backslashes, line breaks and any Unicode.`,
-    seeds: 1,
     play(stage) {
       // The delete comes first, because a get of an inherited name can crash the service before any output is wrong.
       const client = stage.client().does(remove('valueOf'));
