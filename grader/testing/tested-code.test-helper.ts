@@ -11,6 +11,6 @@ export function describeTestedCode(paths: readonly string[]): readonly string[] 
   return [
     `${tested} tested the reference solution, not your code.`,
     `To test your code in skeleton/: npx raft-lab lab ${first}`,
-    'To make a folder in which npm test tests your code: npx raft-lab init ../raft-labs',
+    'To make a folder in which npm test tests your code: npx raft-lab init ../my-labs',
   ];
 }

@@ -27,5 +27,5 @@ export async function refuseWorkInSkeleton(): Promise<void> {
 export async function adviceToInit(folder: string): Promise<string | null> {
   const isInClone = existsSync(RAFT_LAB) && resolve(folder) === join(ROOT, 'skeleton');
   if (!isInClone || (await workInSkeleton()).length > 0) return null;
-  return 'Do the labs in a folder of your own: npx raft-lab init ../raft-labs';
+  return 'Do the labs in a folder of your own: npx raft-lab init ../my-labs';
 }

@@ -24,7 +24,7 @@ const DOTS_MAX = 80;
 
 const NEXT = [
   'Next:',
-  '  npx raft-lab init ../raft-labs    make a folder in which you write your own Raft',
+  '  npx raft-lab init ../my-labs      make a folder in which you write your own Raft',
   '  npx raft-lab play reference       drive a cluster in your browser',
   '  npx raft-lab site --serve         read the reference beside the paper and the specification',
 ];
