@@ -5,6 +5,7 @@
  * has no sources, so it contains the built pages as compressed files.
  */
 import { existsSync, readFileSync } from 'node:fs';
+import { parse } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Flight } from '../recorder/flight.ts';
@@ -51,7 +52,7 @@ export function viewerFile(source: ViewerFile): Promise<string> {
   const prebuilt = fileURLToPath(new URL(viewerFileName(source), import.meta.url));
   const text = existsSync(prebuilt)
     ? Promise.resolve(gunzipSync(readFileSync(prebuilt)).toString())
-    : buildViewerFile(source).then((built) => built.text);
+    : buildViewerFiles([source]).then((built) => built.textOf(source));
   cache.set(source, text);
   return text;
 }
@@ -64,17 +65,24 @@ export function viewerFileName(source: ViewerFile): string {
     .replace(/\.ts$/, '.js.gz');
 }
 
-/** Bundles a script, and lists its source files. For a page, returns HTML with the script and the style. */
-export async function buildViewerFile(
-  source: string,
-): Promise<{ readonly text: string; readonly inputs: readonly string[] }> {
+interface BuiltViewerFiles {
+  /** Returns a script, or for a page the HTML with its script and the style. */
+  readonly textOf: (source: ViewerFile) => string;
+  /** The source files of all of them. */
+  readonly inputs: readonly string[];
+}
+
+/** Bundles several scripts in one go, so that their common sources are parsed once. */
+export async function buildViewerFiles(sources: readonly ViewerFile[]): Promise<BuiltViewerFiles> {
   const { files, inputs } = await browserBundle({
-    entryPoints: [source, 'grader/viewer/style.css'],
+    entryPoints: [...sources, 'grader/viewer/style.css'],
   });
-  const findOutput = (end: string): string =>
-    [...files].find(([name]) => name.endsWith(end))?.[1].trim() ?? '';
-  const script = findOutput('.js');
-  return { text: source.endsWith('.tsx') ? htmlOf(script, findOutput('.css')) : script, inputs };
+  const output = (name: string): string => files.get(name)?.trim() ?? '';
+  const textOf = (source: ViewerFile): string => {
+    const script = output(`${parse(source).name}.js`);
+    return source.endsWith('.tsx') ? htmlOf(script, output('style.css')) : script;
+  };
+  return { textOf, inputs };
 }
 
 /**
