@@ -1,4 +1,4 @@
-/** The examples of the page "Try an idea". */
+/** The examples of the page "Try an idea", and the loop that checks them with plain TLC. */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +8,7 @@ import { raftLab } from '../../testing/run.test-helper.ts';
 import { raftWith } from './idea-catalogue.test-helper.ts';
 
 const page = readFileSync('spec/ideas.md', 'utf8');
+const tlcPage = readFileSync('docs/look-up/tlc.md', 'utf8');
 const [module = '', config = '', safe = '', unsafe = '', copies = '', story = ''] = [
   ...page.matchAll(/```text\n(.*?)```/gs),
 ].map(([, text]) => text);
@@ -47,7 +48,7 @@ export function copyWith(...edits: readonly IdeaEdit[]) {
       return (await execa(process.execPath, args, { reject: false })).stdout;
     },
     async tlcLoop() {
-      const loop = /^for model.*?^rm .*?$/ms.exec(page)?.[0].replace('tla2tools.jar', jar) ?? '';
+      const loop = /^for model.*?^rm .*?$/ms.exec(tlcPage)?.[0].replace('tla2tools.jar', jar) ?? '';
       return (await execa('sh', ['-c', loop], { cwd: folder })).stdout;
     },
     async playStory(order = '$&') {

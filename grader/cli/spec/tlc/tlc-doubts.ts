@@ -19,7 +19,7 @@ interface DoubtedRun {
 const REPEATED_STATES_MAX = 100_000;
 
 const NOT_REPEATED =
-  'The kit\'s checker could not repeat the whole search. See "Known bugs of TLC" in spec/tlc.md.';
+  'The kit\'s checker could not repeat the whole search. See "Known bugs of TLC" in docs/look-up/tlc.md.';
 
 /** @param rerun - Runs TLC on another job in the same way. */
 export async function findDoubts(

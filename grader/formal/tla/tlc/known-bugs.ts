@@ -1,6 +1,6 @@
 /**
- * The bugs with which a TLC can pass a false model, and the versions that have them. `spec/tlc.md` says what the kit
- * does about each. The numbers are those of the issues of github.com/tlaplus/tlaplus.
+ * The bugs with which a TLC can pass a false model, and the versions that have them. `docs/look-up/tlc.md` says what
+ * the kit does about each. The numbers are those of the issues of github.com/tlaplus/tlaplus.
  */
 import { resolve } from 'node:path';
 import { execa } from 'execa';
