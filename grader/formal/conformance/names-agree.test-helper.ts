@@ -8,7 +8,7 @@
 export interface NamingTexts {
   /** `spec/Raft.tla`. */
   readonly spec: string;
-  /** `spec/names.md`, with the table of names. */
+  /** `spec/comparison.md`, with the table of names. */
   readonly table: string;
   /** `skeleton/contract/raft.ts`. */
   readonly contract: string;

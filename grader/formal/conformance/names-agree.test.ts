@@ -4,7 +4,7 @@ import { actionsOf, disagreements, headsOf, type NamingTexts } from './names-agr
 
 const texts: NamingTexts = {
   spec: read('spec/Raft.tla'),
-  table: read('spec/names.md'),
+  table: read('spec/comparison.md'),
   contract: read('skeleton/contract/raft.ts'),
   chapters: chaptersOf('reference'),
 };

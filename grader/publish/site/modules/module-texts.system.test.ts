@@ -126,7 +126,7 @@ describe('the page of Raft.tla', () => {
   });
 
   it('links each action to its handler, and the handler back', async () => {
-    const rows = [...(await kitText('spec/names.md')).matchAll(/^\| `(\w+)\(.*?\| `(\w+)`/gm)];
+    const rows = [...(await kitText('spec/comparison.md')).matchAll(/^\| `(\w+)\(.*?\| `(\w+)`/gm)];
     expect(rows).toHaveLength(12);
     const html = pageAt('raft');
     const listed = all(html, /<a class="action" href="#(\w+)"/g);
