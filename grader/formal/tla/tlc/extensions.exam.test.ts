@@ -25,7 +25,7 @@ it('each wrong operator has a row in the table and on the page', () => {
     .join('');
   const wrong = modules.match(/^\w+(?=\(.*\) ==)/gm);
   expect(weakenings.flatMap(({ breaks }) => Object.values(breaks))).toEqual(wrong);
-  const page = read('extensions.md').replace(/ +/g, ' ');
+  const page = read('weakenings.md').replace(/ +/g, ' ');
   for (const { name, breaks, violates, steps } of weakenings) {
     expect(page).toContain(
       `| \`${name}\` | \`${Object.keys(breaks)}\` | \`${violates}\` | ${steps} |`,

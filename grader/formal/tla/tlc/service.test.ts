@@ -10,7 +10,7 @@ describe('the service with one mistake', () => {
   it('has a row for each wrong operator, in the table and on the page', () => {
     const wrong = read('weakenings/ServiceWeakenings.tla').match(/^\w+(?=\(.*\) ==)/gm);
     expect(weakenings.flatMap(({ breaks }) => Object.values(breaks))).toEqual(wrong);
-    const page = read('service.md').replace(/ +/g, ' ');
+    const page = read('weakenings.md').replace(/ +/g, ' ');
     for (const { name, breaks, violates, steps } of weakenings) {
       const [rule] = Object.keys(breaks);
       expect(read('Service.tla')).toMatch(new RegExp(`^${rule}\\(.*\\) +==`, 'm'));

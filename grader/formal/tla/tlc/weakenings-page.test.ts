@@ -5,7 +5,8 @@ import { readWeakenings } from './models.ts';
 
 it('the page about the weakenings has the row of each weakening', async () => {
   const page = readFileSync('spec/weakenings.md', 'utf8');
-  const rows = [...page.matchAll(/^\| (`.*) \|$/gm)].map(([, row = '']) =>
+  const [section = ''] = /^## Weakenings of Raft\n.*?^## /ms.exec(page) ?? [];
+  const rows = [...section.matchAll(/^\| (`.*) \|$/gm)].map(([, row = '']) =>
     row.split('|').map((cell) => cell.replaceAll('`', '').trim()),
   );
   const weakenings = await readWeakenings('spec');
@@ -19,5 +20,5 @@ it('the page about the weakenings has the row of each weakening', async () => {
       String(steps),
     ]),
   );
-  expect(page).toContain(`all ${weakenings.length} weakenings`);
+  expect(section).toContain(`all ${weakenings.length} weakenings`);
 });
