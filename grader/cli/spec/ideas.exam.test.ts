@@ -59,7 +59,7 @@ const NO_SNAPSHOT =
     .exec(raft)?.[0]
     .replace(/^.*?==/, '') ?? '';
 
-/** The weakenings in which the verdict finds no violation. `spec/ideas.md` has the reasons. */
+/** The weakenings in which the verdict finds no violation. `docs/contributors/specification.md` has the reasons. */
 const EXCEPTIONS = [
   'CompactsWithoutServers',
   'TrustsNewServers',
@@ -79,7 +79,8 @@ const unsafe = weakenings.filter(
 );
 
 it('the guide has exactly these exceptions', () => {
-  const [table = ''] = /^\| weakenings .*?\n\n/ms.exec(readFileSync('spec/ideas.md', 'utf8')) ?? [];
+  const page = readFileSync('docs/contributors/specification.md', 'utf8');
+  const [table = ''] = /^\| weakenings .*?\n\n/ms.exec(page) ?? [];
   expect(table.match(/(?<=`)\w+(?=`)/g)).toEqual(EXCEPTIONS);
   expect(weakenings.map(({ name }) => name)).toEqual(expect.arrayContaining(EXCEPTIONS));
 });
