@@ -11,7 +11,7 @@ import type { Audience } from '../../grade/formats/audience.ts';
 import { labOf } from '../../grade/formats/results.ts';
 import { loadingErrorTexts, unplayable } from '../../grade/formats/test-result.ts';
 import type { LabGrade } from '../../run/points.ts';
-import { lossLines } from '../../run/report/losses.ts';
+import { isUnwrittenSum, lossLines } from '../../run/report/losses.ts';
 import {
   labHeading,
   measurementsOf,
@@ -170,9 +170,9 @@ function reasonsFor(lab: LabAccount, account: Account): readonly string[] {
   if (grade === undefined || withoutResults.length > 0)
     return withoutResults.map(({ text }) => text);
   const hasHiddenRuns = isOnlySum(grade) && unplayable({ labs: [grade] }) === null;
-  const runs = (hasHiddenRuns ? grade.scenarios : []).map(
-    ({ passed, seeds }) => `Hidden tests: ${passed} of ${counted(seeds, 'run')} passed.`,
-  );
+  const runs = (hasHiddenRuns ? grade.scenarios : [])
+    .filter((sum) => !isUnwrittenSum(sum))
+    .map(({ passed, seeds }) => `Hidden tests: ${passed} of ${counted(seeds, 'run')} passed.`);
   return [...runs, ...lossLines(grade), ...measurementsOf(grade.scenarios)];
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readResults } from '../../class/formats/read-results.ts';
 import type { ScenarioGrade, ShownScenarioGrade } from '../../run/points.ts';
+import { lossLines } from '../../run/report/losses.ts';
 import { resultsText } from '../../run/report/results.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from './audience.ts';
@@ -8,7 +9,7 @@ import { gradescope } from './gradescope.ts';
 import { formatsOfOne } from './index.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
-import { context, sample, unloaded } from './samples.test-helper.ts';
+import { context, sample, unloaded, withStubs } from './samples.test-helper.ts';
 import { unplayable } from './test-result.ts';
 
 /** The one seed that students may see after the due date, and the others. */
@@ -100,6 +101,44 @@ describe('hidden tests', () => {
     const shown = redactFor('student', hidden(unloaded('raft.ts:1: unexpected end of file')));
     expect(unplayable(shown)).toBe('raft.ts:1: unexpected end of file');
     expect(JSON.stringify(shown)).not.toContain('2A.1');
+  });
+});
+
+describe('code that is not written yet', () => {
+  const lossesFor = (results: Results): readonly string[] =>
+    redactFor('student', results).labs.flatMap(lossLines);
+  const withScenarios = (change: (all: readonly ScenarioGrade[]) => readonly ScenarioGrade[]) => {
+    const results = withStubs(1);
+    const labs = results.labs.map((lab) => ({ ...lab, scenarios: change(lab.scenarios) }));
+    return { ...results, labs };
+  };
+  const asPrivate = (one: ScenarioGrade): ScenarioGrade => ({ ...one, isPrivate: true });
+
+  it.each([0, 1] as const)('explains all lost points, if %i other scenarios pass', (passing) => {
+    expect(lossesFor(hidden(withStubs(passing)))).toEqual([
+      expect.stringMatching(/ points: the tests need code that is not written yet\.$/),
+    ]);
+  });
+
+  it.each(formats)('is not blamed on hidden tests by %s, which names no stub', (format) => {
+    const text = written(format, 'student', hidden(withStubs(0)));
+    expect(text).not.toMatch(/hidden.tests|tests are hidden|restart/i);
+  });
+
+  it('explains the lost points of private scenarios', () => {
+    const results = withScenarios((all) => all.map(asPrivate));
+    expect(lossesFor(results).join()).toContain('private scenarios need code that is not written');
+    expect(lossesFor(hidden(results)).join()).toContain('the tests need code that is not written');
+  });
+
+  it.each([false, true])('does not explain another failure; private: %s', (isPrivate) => {
+    const failed = scenarios.filter(({ verdict }) => verdict === 'wrong');
+    const results = withScenarios((all) => [
+      ...all,
+      ...(isPrivate ? failed.map(asPrivate) : failed),
+    ]);
+    expect(lossesFor(hidden(results)).join()).toContain('hidden tests did not pass');
+    expect(lossesFor(hidden(results)).join()).not.toContain('not written');
   });
 });
 

@@ -79,14 +79,30 @@ function summarize(all: readonly ShownScenarioGrade[]): NonNullable<ShownScenari
   // One of the scenarios can be a summary itself: the sum of the private ones.
   const hasFailure = (scenario: ShownScenarioGrade): boolean =>
     scenario.summary?.hasFailure ?? (scenario.verdict !== 'passed' && !keepsPoints(scenario));
-  return {
-    hasFailure: all.some(hasFailure),
-    unplayed: {
-      'not played': unplayedIn(all, 'not played'),
-      interrupted: unplayedIn(all, 'interrupted'),
-    },
-    unjudged: unjudgedIn(all),
+  const failed = all.filter(hasFailure);
+  const unplayed = {
+    'not played': unplayedIn(all, 'not played'),
+    interrupted: unplayedIn(all, 'interrupted'),
   };
+  const arePlayed = Object.values(unplayed).every((points) => points === 0);
+  return {
+    hasFailure: failed.length > 0,
+    unplayed,
+    unjudged: unjudgedIn(all),
+    ...(arePlayed && failOnlyByStubs(failed) && { isUnwritten: true }),
+  };
+}
+
+/**
+ * True if each scenario has reached a stub, or is not judged beside one that has. The name of the stub stays hidden,
+ * because a submission can put any text there.
+ */
+function failOnlyByStubs(failed: readonly ShownScenarioGrade[]): boolean {
+  const judged = failed.filter(({ verdict }) => verdict !== 'not judged');
+  return (
+    judged.length > 0 &&
+    judged.every(({ verdict, summary }) => summary?.isUnwritten ?? verdict === 'not written yet')
+  );
 }
 
 /** The fields that are the same in every summary. */
@@ -140,10 +156,11 @@ function asOneScenario(lab: LabGrade): LabGrade {
   // A failure that costs points comes before one that is excused.
   const worst = judged.find((one) => !keepsPoints(one)) ?? judged[0];
   const failedVerdict = worst?.verdict ?? 'no progress';
+  const summary = summarize(scenarios);
   const whole: ShownScenarioGrade = {
     ...NO_DETAILS,
     id,
-    name: 'hidden-tests',
+    name: summary.isUnwritten ? 'all-tests' : 'hidden-tests',
     title: `All tests of lab ${id}, with hidden seeds`,
     points,
     earned: earnedBy(scenarios),
@@ -151,7 +168,7 @@ function asOneScenario(lab: LabGrade): LabGrade {
     passed: sum(({ passed }) => passed),
     verdict: failed.length === 0 ? 'passed' : (unloaded?.verdict ?? failedVerdict),
     failure: revealableFailure(id, scenarios, unloaded),
-    summary: summarize(scenarios),
+    summary,
   };
   return { ...lab, cap: cap === null ? null : { ...cap, scenario: id }, scenarios: [whole] };
 }

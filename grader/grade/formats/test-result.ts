@@ -15,7 +15,7 @@ import {
   isUnloaded,
   seedsText,
 } from '../../run/report/failure-text.ts';
-import { lossLines } from '../../run/report/losses.ts';
+import { isUnwrittenSum, lossLines } from '../../run/report/losses.ts';
 import { gradeCommand, replayHint } from '../../run/report/replay-hint.ts';
 import { isNotPlayed, type RunVerdict } from '../../run/verdict.ts';
 import type { Audience } from './audience.ts';
@@ -304,6 +304,8 @@ function describeResult(
 /** The text for a failed scenario whose runs `redact.ts` has removed for this audience. */
 function hiddenText(scenario: ScenarioGrade): string {
   if (scenario.isPrivate) return 'Private scenarios stay hidden until the due date.';
+  if (isUnwrittenSum(scenario))
+    return `The tests need code that is not written yet. To see what is missing, run npx raft-lab lab ${scenario.id}`;
   // All counted runs can have passed, because the counts leave out the runs of private scenarios.
   if (scenario.passed === scenario.seeds) return 'The failed tests are hidden.';
   const kept = keepsPoints(scenario) ? ' They keep their points.' : '';
