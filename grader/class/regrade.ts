@@ -11,6 +11,7 @@ import { NOTHING } from './intake/open-submission.ts';
 import { identifiedBy } from './intake/people.ts';
 import { PeopleIndex } from './intake/people-index.ts';
 import type { Attempt, ClassSubmission } from './intake/submissions.ts';
+import { isEmptyRepository } from './missing-work.ts';
 import { readUngraded, ungradedWork } from './ungraded.ts';
 import type { ListedFacts } from './uploads/uploads.ts';
 
@@ -101,7 +102,8 @@ export async function submissionsOf(
         const { folder = id, submitted, isLate } = record;
         const code = join(from.path, 'submissions', folder, 'code');
         const files = async () => (existsSync(code) ? filesInFolder(code) : []);
-        return { submitted, isLate, files, record };
+        const isEmpty = isEmptyRepository(record);
+        return { submitted, isLate, files, record, ...(isEmpty && { isEmptyRepository: true }) };
       });
     graded.push({ id, people: exported, attempts, canvasFile, isEarlier: true });
   }

@@ -2,13 +2,11 @@
 
 import { unplayable } from '../grade/formats/test-result.ts';
 import type { StoredSubmission } from './directory.ts';
-import { NOTHING } from './intake/open-submission.ts';
 import { RAFT_FINDERS } from './intake/part-files.ts';
+import { hasNoUpload, hasOnlySkeleton, type WorkFacts } from './missing-work.ts';
 
-interface Summarized {
+interface Summarized extends WorkFacts {
   readonly id: string;
-  /** A few words on why the grader found no Raft, or `null`. */
-  readonly unreadable: string | null;
   readonly hasSkippedUpload?: boolean;
 }
 
@@ -17,15 +15,15 @@ export function unreadableSummary(all: readonly Summarized[]): {
   readonly unreadable: number;
   readonly lines: readonly string[];
 } {
+  const isAbsent = (one: Summarized): boolean => hasNoUpload(one) || hasOnlySkeleton(one);
+  const absent = all.filter(isAbsent).map(({ id }) => id);
   const reasons = new Map<string, string[]>();
-  for (const { id, unreadable } of all) {
+  for (const { id, unreadable } of all.filter((one) => !isAbsent(one))) {
     if (unreadable === null) continue;
     const ids = reasons.get(unreadable) ?? [];
     ids.push(id);
     reasons.set(unreadable, ids);
   }
-  const absent = reasons.get(NOTHING) ?? [];
-  reasons.delete(NOTHING);
   const mostCommonFirst = [...reasons].sort(([, one], [, other]) => other.length - one.length);
   const unreadable = mostCommonFirst.reduce((sum, [, ids]) => sum + ids.length, 0);
   const total = all.length - absent.length;

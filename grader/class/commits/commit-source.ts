@@ -78,7 +78,8 @@ class CommitSource {
     // Without a due date, the files count as they are, even if the instructor has checked out an older commit.
     const start = calendars.every(({ lastState }) => lastState === 'only') ? 'checkout' : 'branch';
     const log = await this.#readLog(start, clone.tags);
-    const before = this.#before ?? (storedAttempts?.length === 0 ? NO_COMMITS : null);
+    const hadNoCommits = storedAttempts?.every(({ isEmptyRepository }) => isEmptyRepository);
+    const before = this.#before ?? (hadNoCommits ? NO_COMMITS : null);
     const history = joinHistories(log, before, { ...times, calendars });
     const { checkedOut } = log;
     if (checkedOut === null) return history;

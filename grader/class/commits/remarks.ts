@@ -22,6 +22,10 @@ export function concernsAboutCommits({ history, commit }: SubmissionRecord): rea
       time > graded.time,
   );
   const isRemoved = graded !== undefined && !history.branch.includes(graded);
+  const hasOnlyLateWork =
+    graded?.outcome === 'untouched' &&
+    history.gap === undefined &&
+    history.branch[0]?.outcome === undefined;
   // Each item is a text if the concern applies.
   const concerns = [
     history.gap !== undefined && GAP_TEXTS[history.gap],
@@ -30,6 +34,8 @@ export function concernsAboutCommits({ history, commit }: SubmissionRecord): rea
       'your repair is of a commit that does not count; check out one that does, and repair that',
     history.hasOtherCheckout && 'another branch is checked out, but the default branch counts',
     hasLaterBroken && 'an earlier commit counts, and a later one does not load',
+    hasOnlyLateWork &&
+      'only the skeleton was committed in time, and the later commits do not count',
     isRemoved && 'the graded commit is no longer on the default branch',
     examined.some(({ lackedAt }) => lackedAt) &&
       'a commit claims to be older than a download that lacked it',

@@ -39,6 +39,11 @@ function repository(
   );
 }
 
+function emptyRepository(folder: string, id: string): void {
+  mkdirSync(join(folder, id));
+  git(join(folder, id), 'init --quiet');
+}
+
 async function settings(folder: string, change: Partial<ClassGrading> = {}) {
   const [out, programs] = [join(newFolder(), 'results'), await buildPrograms()];
   return gradingOf({ folder, out, programs, dates, traces: 0, ...change });
@@ -184,12 +189,57 @@ it('grades the files of a clone whose history cannot be read, and records that',
   const folder = newFolder();
   repository(folder, 'ada', [IN_TIME, RAFTS.broken]);
   rmSync(join(folder, 'ada/.git/objects'), { recursive: true });
-  mkdirSync(join(folder, 'bob'));
-  git(join(folder, 'bob'), 'init --quiet');
+  emptyRepository(folder, 'bob');
+  writeFileSync(join(folder, 'bob/notes.txt'), 'Not committed');
   const { from } = await grade(folder);
   expect(await from.readRecord('ada')).toMatchObject({
     unreadable: null,
     history: { branch: [], gap: 'damaged' },
   });
   expect(await from.readRecord('bob')).toMatchObject({ unreadable: 'no raft.ts' });
+});
+
+describe('repositories without work', () => {
+  const folder = newFolder();
+  let first: Awaited<ReturnType<typeof grade>>;
+
+  beforeAll(async () => {
+    emptyRepository(folder, 'ada');
+    repository(folder, 'bob');
+    repository(folder, 'cy', [DAY_9, RAFTS.idle]);
+    // Dee has pushed only to another branch than the default one, so her clone has no files either.
+    repository(folder, 'dee', [IN_TIME, RAFTS.idle]);
+    git(join(folder, 'dee'), 'switch --quiet --orphan default');
+    first = await grade(folder);
+  });
+
+  it('count as nothing handed in, if they are empty or have only the skeleton', () => {
+    expect(first.remarks).toEqual([
+      '1 of 2 submissions could not be read: 1 × no raft.ts.',
+      'Handed in nothing: 2 (ada, bob).',
+      'Only the skeleton was committed in time, and the later commits do not count: cy.',
+    ]);
+  });
+
+  it('are unchanged in a second grading', async () => {
+    const again = await settings(folder, { earlier: first.earlier });
+    expect(await outcomeIfUnchanged(again)).toMatchObject({ graded: 0, remarks: first.remarks });
+  });
+
+  it('prove that a commit of a later download did not exist yet', async () => {
+    const second = newFolder();
+    repository(second, 'ada', [IN_TIME, RAFTS.idle]);
+    const downloadedBefore = Date.parse(DAY_2);
+    const { remarks } = await grade(second, { earlier: first.earlier, downloadedBefore });
+    expect(remarks).toContain('A commit claims to be older than a download that lacked it: ada.');
+  });
+
+  it('do not replace the work of an earlier download by nothing', async () => {
+    const [before, second] = [newFolder(), newFolder()];
+    repository(before, 'ada', [IN_TIME, RAFTS.idle]);
+    rmSync(join(before, 'ada/.git'), { recursive: true });
+    emptyRepository(second, 'ada');
+    const { earlier } = await grade(before);
+    expect(await grade(second, { earlier })).toMatchObject({ unreadable: 1 });
+  });
 });

@@ -8,10 +8,10 @@
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person, PersonField } from '../formats/person.ts';
-import { NOTHING } from '../intake/open-submission.ts';
 import { identifiedBy, idKey, isSamePerson, keysOf, namesakesOf } from '../intake/people.ts';
 import { shownName } from '../intake/unreadable.ts';
 import { grouped, hasOtherNumber, matchRows, type NamedPerson } from '../lists/match-rows.ts';
+import { hasNoUpload } from '../missing-work.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
 import type { Doubt } from './doubt.ts';
 import type { GradedClass } from './grading.ts';
@@ -119,9 +119,9 @@ export function possibleDoubles(all: readonly Student[]): (student: Student) => 
       .filter((one) => !areTwoPeople(one, student));
 }
 
-/** True if the student is on the class list, and handed in nothing. */
+/** True if the student handed in nothing: they are only on the class list, or their repository is empty. */
 export function isMissing({ submission }: StudentWork): boolean {
-  return 'results' in submission && submission.unreadable === NOTHING;
+  return 'results' in submission && hasNoUpload(submission);
 }
 
 /** Returns the stored results of a work; `null` if it waits for its grade, or if nothing was handed in. */

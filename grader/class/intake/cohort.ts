@@ -24,6 +24,7 @@ import {
 } from './list-match.ts';
 import { moodleGroupOf } from './moodle-groups.ts';
 import { isSamePerson, keysOf } from './people.ts';
+import { isEmptyClone } from './repositories/clones.ts';
 import { withListedOwners } from './repositories/owners.ts';
 import {
   type Attempt,
@@ -303,9 +304,15 @@ function withStoredAttempts(
   repository: ClassSubmission,
   earlier: ClassSubmission | undefined,
 ): ClassSubmission {
-  return earlier?.isUngraded
-    ? repository
-    : { ...repository, storedAttempts: earlier?.attempts ?? [] };
+  if (earlier?.isUngraded) return repository;
+  const storedAttempts = earlier?.attempts ?? [];
+  const { clone, attempts } = repository;
+  const isEmpty =
+    clone !== undefined &&
+    isEmptyClone(clone.path) &&
+    storedAttempts.every(({ isEmptyRepository }) => isEmptyRepository);
+  const asEmpty = (attempt: Attempt): Attempt => ({ ...attempt, isEmptyRepository: true });
+  return { ...repository, storedAttempts, attempts: isEmpty ? attempts.map(asEmpty) : attempts };
 }
 
 /**

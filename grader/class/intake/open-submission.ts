@@ -79,7 +79,7 @@ interface CommitPlace {
 }
 
 /** An attempt, just files, or a commit. */
-export type Openable = Pick<Attempt, 'files' | 'before'> | CommitPlace;
+export type Openable = Pick<Attempt, 'files' | 'before' | 'isEmptyRepository'> | CommitPlace;
 
 /**
  * Searches an attempt for a Raft. If it has none, searches the attempts before it. The files and the reader exist until
@@ -172,6 +172,8 @@ async function open(
   const folder = dirname(to);
   try {
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
+    if ('files' in attempt && attempt.isEmptyRepository)
+      throw new UnreadableError(EMPTY_REPOSITORY, 'the repository has no commit.');
     const parts = otherFilesOf(labs);
     const wanted = {
       hasRaft: parts.length === 0 || raftLabs(labs).length > 0,
@@ -214,6 +216,8 @@ export async function writeOnce(path: string, content: Buffer): Promise<void> {
 
 /** The `unreadable` reason for people on the class list who handed in nothing. */
 export const NOTHING = 'nothing handed in';
+/** The `unreadable` reason for a repository to which nobody has pushed. */
+export const EMPTY_REPOSITORY = 'an empty repository';
 /** The `unreadable` reason for a submission on which the reader exceeded a limit. */
 export const TOO_MUCH = 'files that take too long to read';
 

@@ -74,6 +74,8 @@ export interface Attempt extends UploadTime {
   readonly record?: SubmissionRecord;
   /** Canvas's numbers of its files. */
   readonly canvasNumbers?: readonly number[];
+  /** Set for a repository that is empty, and was empty in each earlier download too. */
+  readonly isEmptyRepository?: true;
   files(): Promise<readonly HandedInFile[]>;
   /** The attempts that are tried if this one has no Raft, newest first. */
   readonly before?: readonly Attempt[];

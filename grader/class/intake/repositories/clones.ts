@@ -1,7 +1,8 @@
 /** Recognizes the repositories in a class, and reads the logins in their names. */
-import { existsSync, lstatSync, realpathSync } from 'node:fs';
+import { type Dirent, existsSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { isIgnored } from '../../../sandbox/compile/import-rules.ts';
+import { isSystemFile } from '../../../sandbox/files/system-files.ts';
 import type { Person } from '../../formats/person.ts';
 import type { Part } from '../attempts.ts';
 import type { ClassEntry } from '../class-entries.ts';
@@ -12,6 +13,20 @@ export function clonePathOf([part, other]: readonly Part[]): string | null {
   if (path === undefined || !existsSync(join(path, '.git'))) return null;
   // A link or a file in the place of `.git` can lead to the history of another student.
   return lstatSync(join(path, '.git')).isDirectory() ? realpathSync(path) : null;
+}
+
+/** True for the clone of a repository to which nobody has pushed: it has no file, and no commit on any branch. */
+export function isEmptyClone(path: string): boolean {
+  const objects = join(path, '.git', 'objects');
+  const isEmptyFolder = (entry: Dirent): boolean =>
+    entry.isDirectory() && readdirSync(join(objects, entry.name)).length === 0;
+  try {
+    const hasFiles = readdirSync(path).some((name) => name !== '.git' && !isSystemFile(name));
+    return !hasFiles && readdirSync(objects, { withFileTypes: true }).every(isEmptyFolder);
+  } catch {
+    // The grading reports a clone that is damaged or denied.
+    return false;
+  }
 }
 
 /** Returns the folders that have a `.git`, on the disk or in an archive. */
