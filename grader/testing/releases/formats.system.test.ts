@@ -9,6 +9,7 @@ import { readPolicy } from '../../class/gradebook/late/late-policy.ts';
 import { manifestText } from '../../class/manifest.ts';
 import { readTermFacts } from '../../class/term-file/store.ts';
 import { readManifest } from '../../class/upgrade/manifest.ts';
+import { readRecord } from '../../class/upgrade/record.ts';
 import { prepareSubmission, withDisks } from '../../cli/cluster/prepare-submission.ts';
 import { readReports } from '../../cli/common/reports-file.ts';
 import { readCourse } from '../../grade/course/read.ts';
@@ -323,5 +324,54 @@ describe('the new formats of release 0.17.0', () => {
     appendFileSync(at('term/course.yaml'), 'moodleAttempts: manual\n');
     const worksheet = ['--worksheet', at('term/sheet-after.csv')];
     expect(await gradebook(...worksheet)).toBe(text('term/import.csv'));
+  });
+});
+
+describe('the new formats of release 0.18.0', () => {
+  const at = filesOfRelease('0.18.0');
+  const text = (path: string): string => readFileSync(at(path), 'utf8');
+
+  async function writeGradebook(term: string, ...options: readonly string[]): Promise<string> {
+    const files = ['--course', at(`${term}/course.yaml`), '--out', at('now.csv')];
+    const printed = await raftLab('class', 'gradebook', ...files, ...options);
+    expect(printed.code, printed.text).toBe(0);
+    return text('now.csv');
+  }
+
+  it.each<[file: string, version: number, again: (stored: string) => string]>([
+    ['trusted.json', 9, results],
+    ['term/results-2A-2/manifest.json', 4, manifest],
+    [
+      'repositories/results-2A/submissions/raft-bob/submission.json',
+      6,
+      (stored) => JSON.stringify(readRecord(stored)),
+    ],
+  ])('%s has version %i, and is read whole', (file, version, again) => {
+    const stored: object = JSON.parse(text(file));
+    expect(stored).toMatchObject({ version });
+    expect(JSON.parse(again(text(file)))).toEqual({ ...stored, version: expect.any(Number) });
+  });
+
+  it('results keep the files that their grading has trusted', () => {
+    expect(readResults(text('trusted.json')).trusted).toEqual(['course']);
+  });
+
+  it.each(['term', 'repositories'])('%s/term.json is read whole', async (term) => {
+    const stored: object = JSON.parse(text(`${term}/term.json`));
+    expect(stored).toMatchObject({ version: 2 });
+    expect(await readTermFacts(at(term))).toEqual({ ...stored, version: expect.any(Number) });
+  });
+
+  it("the term gives the same grades without its lists, and still knows the kit's entries", async () => {
+    expect(text('term/course.yaml')).toMatch(/^version: 5$/m);
+    expect(await writeGradebook('term')).toBe(text('term/table.csv'));
+    // The worksheet has the kit's first grade for Cyd. Dee has handed in nothing.
+    const worksheet = ['--worksheet', at('term/sheet-after.csv')];
+    expect(await writeGradebook('term', ...worksheet)).toBe(text('term/import.csv'));
+  });
+
+  it('the same commits count, without the clones', async () => {
+    // Ada's last commit does not load, and Bob's best one is late. Cyd has only the skeleton, and Dee has no commit.
+    expect(await writeGradebook('repositories')).toBe(text('repositories/table.csv'));
   });
 });
