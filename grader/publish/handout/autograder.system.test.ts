@@ -295,7 +295,7 @@ describe('the action for GitHub', () => {
     expect(document).toMatchObject({ version: 1, status: 'fail', max_score: 100 });
     expect(output).toMatch(/^points=0$/m);
     // The word chose the seeds, so the student sees sums.
-    expect(summary).toContain('2A hidden-tests');
+    expect(summary).toContain('2A all-tests');
   });
 
   it('does not obey commands for the runner that a submission prints', async () => {
