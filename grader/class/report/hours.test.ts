@@ -41,5 +41,6 @@ it('shows the median and the middle half of the answers', () => {
     .replace(/<[^>]*>/g, ' ')
     .replace(/ +/g, ' ');
   expect(text).toContain('2A 5 6 5 to 8');
+  expect(hoursTable(class2A.slice(0, 4))).toContain('>5 to 6<');
   expect(hoursTable([new Map()])).toBe('');
 });

@@ -44,12 +44,12 @@ export function hoursByLab(all: readonly Hours[]): readonly LabHours[] {
   const labs = [...new Set(all.flatMap((hours) => [...hours.keys()]))].sort();
   return labs.map((lab) => {
     const answers = all.flatMap((hours) => hours.get(lab) ?? []).sort((one, other) => one - other);
-    const at = (share: number): number => answers[Math.floor(share * answers.length)] ?? 0;
+    const quarter = Math.floor(answers.length / 4);
     return {
       lab,
       answers: answers.length,
       median: median(answers),
-      middleHalf: [at(0.25), at(0.75)],
+      middleHalf: [answers.at(quarter) ?? 0, answers.at(-1 - quarter) ?? 0],
     };
   });
 }

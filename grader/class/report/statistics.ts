@@ -59,11 +59,11 @@ interface GradeRange {
 
 const RANGES: readonly (readonly [from: number, to: number, name: string])[] = [
   [100, Infinity, '100 %'],
-  [90, 100, '90 to 99 %'],
-  [75, 90, '75 to 89 %'],
-  [50, 75, '50 to 74 %'],
-  [25, 50, '25 to 49 %'],
-  [0, 25, 'below 25 %'],
+  [90, 100, '90 to under 100 %'],
+  [75, 90, '75 to under 90 %'],
+  [50, 75, '50 to under 75 %'],
+  [25, 50, '25 to under 50 %'],
+  [0, 25, 'under 25 %'],
 ];
 
 /** Returns the scenarios that some submission did not pass, hardest first. */
@@ -115,7 +115,9 @@ function countPasses(all: readonly StoredSubmission[]): ReadonlyMap<string, numb
 
 /** The mean, rounded to one decimal place; 0 without numbers. */
 function mean(numbers: readonly number[]): number {
-  return Math.round((10 * sum(numbers)) / Math.max(1, numbers.length)) / 10;
+  const tenths = (10 * sum(numbers)) / Math.max(1, numbers.length);
+  // Floating point can turn 137.5 into 137.49999999999997, which would be rounded down.
+  return Math.round(Number(tenths.toPrecision(12))) / 10;
 }
 
 export function median(numbers: readonly number[]): number {

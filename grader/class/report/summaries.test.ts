@@ -16,6 +16,7 @@ import { stored } from '../samples.test-helper.ts';
 import { failuresPage } from './failures-page.tsx';
 import { manifest } from './report.test-helper.ts';
 import { type OtherResults, reportHtml } from './report.tsx';
+import { pointsByLab } from './statistics.ts';
 
 const SUCCESS = /All scenarios passed|Everybody|Nobody failed|1with all points/;
 const UNJUDGED = 'Lab 2G needs a Raft in TypeScript.';
@@ -147,7 +148,7 @@ it('one failure in a large class, or one lost point, is not rounded away', () =>
   const many = Array.from({ length: 250 }, (_, at) => stored(`s${at}`, perfect()));
   const text = reportOn([...many, stored('ada', { ...sample(), points: 500, earned: 499 })]);
   expect(text).toContain('2A.1 initial-election99 %');
-  expect(text).toContain('100 %25090 to 99 %1');
+  expect(text).toContain('100 %25090 to under 100 %1');
 });
 
 it('computes the median of the tile and the ranges from exact points', () => {
@@ -155,7 +156,20 @@ it('computes the median of the tile and the ranges from exact points', () => {
     stored(`s${at}`, { ...sample(), points: 100, earned }),
   );
   expect(reportOn(all)).toContain('73.1 %median score');
-  expect(reportOn(all)).toContain('90 to 99 %075 to 89 %1');
+  expect(reportOn(all)).toContain('90 to under 100 %075 to under 90 %1');
+});
+
+it.each([
+  [100, 56.5, 78.3],
+  [0.1, 27.4, 13.8],
+  [0.1, 9.2, 4.7],
+])('has the same median of %d and %d in its tile and its table', (one, other, median) => {
+  const all = [one, other].map((earned, at) => {
+    const labs = sample().labs.map((lab) => ({ ...lab, points: 100, earned }));
+    return stored(`s${at}`, { ...sample(), labs: labs.slice(0, 1), points: 100, earned });
+  });
+  expect(reportOn(all)).toContain(`${median} %median score`);
+  expect(pointsByLab(all)).toMatchObject([{ mean: median, median }]);
 });
 
 it('names each scenario that is as hard as the last one in the table', () => {
