@@ -22,7 +22,7 @@ const BURST = 20;
 const INTERVAL_MS = 400;
 
 /** Matches the punctuation and spaces of a mail at the end of a link. A browser encodes spaces, `>`, `"` and all beyond ASCII. */
-const PUNCTUATION = /(?:[.,;:!?)\]'">]|%0[9AD]|%2[02]|%3E|%C2%(?:A0|BB)|%E2%80%(?:9[89CD]|A6))+$/;
+const PUNCTUATION = /(?:[.,;:!?)\]'">]|%0[9AD]|%2[02]|%3E|%C2%(?:A0|BB)|%E2%80%(?:9[89CD]|A6))+$/i;
 
 /** The changes that are not in the address yet. */
 let waiting: Partial<ViewFragment> | null = null;

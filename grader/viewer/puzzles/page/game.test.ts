@@ -31,6 +31,7 @@ it.each([
   ['t1.v12.x9.t2', 'Move 3 of this link, “x9”, is not possible.'],
   ['t1.c1', 'Move 2 of this link, “c1”, is not possible.'],
   ['t1.v12', 'none'],
+  ['t1..v12', 'Move 2 of this link'],
   ['', 'none'],
 ])('names the problem of the link "%s"', (moves, text) => {
   vi.stubGlobal('localStorage', undefined);

@@ -38,8 +38,9 @@ export class PuzzleGame {
   /** Says why the board stops before the end of a link's moves; `null` if it does not. */
   readonly linkProblem = computed((): string | null => {
     const count = this.turns.value.length;
-    const word = this.#movesText.value.split('.')[count];
-    if (!word || this.violation.value !== null) return null;
+    const text = this.#movesText.value;
+    const word = text === '' ? undefined : text.split('.')[count];
+    if (word === undefined || this.violation.value !== null) return null;
     return `Move ${count + 1} of this link, “${word}”, is not possible. The board shows the position before it.`;
   });
   readonly position = computed(() => positionAfter(this.turns.value, this.puzzle));
