@@ -24,10 +24,14 @@ if (where !== null && location.protocol === 'file:' && location.host === '') {
 }
 `;
 
-/** Lets the link to the class report return to the view that the user has left there. */
+/** Lets the link to the class report return to the view that the user has left there. A picture passes the view back. */
 const RETURN_SCRIPT = `
 const view = new URLSearchParams(location.search).get('report');
-if (view) document.querySelector('nav a').hash = view;
+if (view) {
+  document.querySelector('nav a').hash = view;
+  for (const link of document.querySelectorAll('a[href*="?submission="]'))
+    link.search += '&' + new URLSearchParams({ report: view });
+}
 `;
 
 export interface FailuresPage {

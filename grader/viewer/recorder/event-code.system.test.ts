@@ -87,11 +87,21 @@ withBrowser('the code in a picture', () => {
   });
 
   it('quotes the named line on the first screen of a phone, and links to its submission', async () => {
-    const page = await onLaptop(`${await picture(GRANTS_NONE)}?submission=<ada>&scenario=2A.11`);
+    const page = await onLaptop(
+      `${await picture(GRANTS_NONE)}?submission=<ada>&scenario=2A.11&report=%23find%3Da`,
+    );
     await page.setViewportSize({ width: 390, height: 750 });
     expect(await isInView(page.locator('.faulty-line', { hasText: 'const grant' }))).toBe(true);
     const back = page.getByRole('link', { name: '← <ada>' });
-    expect(await back.getAttribute('href')).toBe('../failures.html#2A.11');
+    expect(await back.getAttribute('href')).toBe('../failures.html?report=%23find%3Da#2A.11');
+  });
+
+  it('shows both named lines above the footer of a low window', async () => {
+    const page = await onLaptop(await picture(GRANTS_NONE));
+    await page.setViewportSize({ width: 1366, height: 640 });
+    await page.reload();
+    const named = page.locator('li.named');
+    expect(await isInView(named.nth(0), named.nth(1))).toBe(true);
   });
 
   it('shows the cluster of a stall as a table, also on a phone', async () => {

@@ -5,9 +5,12 @@ export function WayBack() {
   const query = new URLSearchParams(location.search);
   const [submission, scenario] = [query.get('submission'), query.get('scenario') ?? ''];
   if (submission === null) return null;
+  // That page needs the view of the class report for its own link back.
+  const report = query.get('report');
+  const search = report === null ? '' : `?${new URLSearchParams({ report })}`;
   return (
     <>
-      <a href={`../failures.html#${scenario}`}>← {submission}</a> ·{' '}
+      <a href={`../failures.html${search}#${scenario}`}>← {submission}</a> ·{' '}
     </>
   );
 }
