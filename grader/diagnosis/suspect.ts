@@ -59,7 +59,7 @@ function changedServers({ event }: SuspectStep, { run }: Recorded): readonly str
 
 function faultyStepIn(
   recorded: Recorded,
-  { specification, labs = [], alive }: SuspectOptions,
+  { specification, labs = [], lab, alive }: SuspectOptions,
 ): SuspectStep | null {
   const { run, events, ended } = recorded;
   if (!ended || !isExplainable(ended, events)) return null;
@@ -77,7 +77,7 @@ function faultyStepIn(
   // and `aside` is an earlier forbidden step that does not.
   const spec = run.slowDisks ? null : specification?.();
   const { cause, aside }: SpecBlame = spec
-    ? blameIn(spec, recorded, symptomEvent, { labs, alive })
+    ? blameIn(spec, recorded, symptomEvent, { labs, lab, alive })
     : {};
   const asSuspect = (step: ForbiddenStep | undefined): SuspectStep | undefined =>
     step && forbiddenSuspect(step, ended);

@@ -1,6 +1,6 @@
 /**
  * Answers every kind of job for a Raft. `grade/jobs.ts` says what each job asks for. This file passes `play`,
- * `describe` and `diagnose` on to `raft-runs.ts`.
+ * `describe`, `diagnose` and `locate` on to `raft-runs.ts`.
  */
 import { excusing } from '../checkers/property.ts';
 import { type JobOf, type JobReport, NOTHING_EXPLAINED } from '../grade/jobs.ts';

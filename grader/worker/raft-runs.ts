@@ -13,20 +13,21 @@ import { indented } from '../run/report/blocks.ts';
 import { linesOfRun } from '../run/report/console-lines.ts';
 import { countSent } from '../run/report/sent-messages.ts';
 import { writeIn } from '../run/report/writes.ts';
+import { newestLab } from '../run/search/newest-lab.ts';
 import type { Subject } from '../run/subject.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { toLines } from '../trace/file.ts';
 import { RunHash } from '../trace/hash.ts';
 import { type Recorded, readRecording } from '../trace/lines.ts';
-import { overheard } from './console.ts';
+import { overheard, quietly } from './console.ts';
 import { describeEarlierViolations } from './describe/describe-earlier.ts';
-import { describeFailedRun } from './describe/describe-run.ts';
+import { describeFailedRun, describeMistake } from './describe/describe-run.ts';
 import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
 import { judgedIn, playJob, type RaftContext, runCache } from './play-job.ts';
 
-/** Returns the handler for the jobs `play`, `describe` and `diagnose`. `grade/jobs.ts` says what each job asks for. */
+/** Returns the handler for the jobs `play`, `describe`, `diagnose` and `locate`, which `grade/jobs.ts` defines. */
 export function raftRuns(subject: Subject, { labs, specification }: JobSetting): JobHandler {
   const context = { subject, labs, specification };
   return inOwnLanguage({ raft: subject }, (job, { calling, alive }) => {
@@ -41,6 +42,8 @@ export function raftRuns(subject: Subject, { labs, specification }: JobSetting):
         const explanation = shortLines(lines);
         return { ...descriptionOf(resultWithoutRun(job, 'passed', '')), explanation };
       }
+      case 'locate':
+        return locateJob(context, job, { calling, alive });
       default:
         throw new Error(`this worker has no job of the kind ${job.kind}`);
     }
@@ -115,6 +118,19 @@ function describeJob(
     // If a search has found the failure, the student can save its schedule as a test.
     ...(isLocal && whole?.schedule && schedule && { finding: schedule }),
   };
+}
+
+/** Finds the lines behind the failure of a run that the user has played. The run is not shortened. */
+function locateJob(
+  { subject, specification, labs }: RaftContext,
+  job: JobOf<'locate'>,
+  { calling, alive }: JobSignals,
+): RunDescription {
+  // Such a run belongs to no scenario. The lab keeps the specification from demanding writes to the disk before lab 2C.
+  const lab = quietly(() => newestLab(labs, { subject, calling }));
+  const options = { specification, labs, lab, alive };
+  const { code, focus } = describeMistake(readRecording(job.trace), subject, options);
+  return { ...descriptionOf(resultWithoutRun(job, 'passed', '')), code, focus };
 }
 
 /** The messages that the submission's servers have sent. In lab 2H, a write to the disk is none. */

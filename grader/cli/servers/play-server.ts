@@ -1,11 +1,13 @@
 /**
  * The server of `raft-lab play`. It serves the playground's page and the student's compiled Raft, which runs in a Web
- * Worker of the browser. It tells the page when the student saves a file, and saves the page's runs as tests.
+ * Worker of the browser. It tells the page when the student saves a file, saves the page's runs as tests, and finds
+ * the student's lines behind their failures.
  */
 
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { allLabs } from '../../../labs/optional.ts';
 import { HttpError } from '../../base/http/http-error.ts';
+import type { CodeReport } from '../../run/report/failure-text.ts';
 import { readSchedule, ScheduleError } from '../../run/search/file.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -115,6 +117,11 @@ async function respond(
     case 'POST /schedules':
       answer(response, 200, 'text/plain', await save(folder, await bodyOf(request)));
       break;
+    case 'POST /locate': {
+      const report = await locate(folder, await bodyOf(request));
+      answer(response, 200, 'application/json', JSON.stringify(report));
+      break;
+    }
     default:
       answer(response, 404, 'text/plain', 'There is no such page.');
   }
@@ -136,6 +143,25 @@ async function codeOf(
   } catch (error) {
     if (error instanceof SubmissionError) return { problem: error.message };
     throw error;
+  }
+}
+
+/** Finds the lines behind the failure in a trace. That runs the student's code, so it needs a sandboxed worker. */
+async function locate(folder: string, trace: string): Promise<CodeReport> {
+  const { buildPrograms } = await import('../../grade/build.ts');
+  const { Session } = await import('../../grade/session.ts');
+  const session = await Session.open({
+    folder,
+    programs: await buildPrograms(),
+    labs: [],
+    seedChoice: { firstSeed: 1 },
+    sandbox: 'process',
+    jobs: 1,
+  });
+  try {
+    return await session.locate(trace);
+  } finally {
+    await session.close();
   }
 }
 

@@ -77,13 +77,13 @@ function forbiddenUpTo(
   specification: Specification,
   run: RecordedRun,
   symptom: TraceEvent | undefined,
-  { labs, alive }: TraceCheckOptions,
+  { alive, ...options }: TraceCheckOptions,
 ): readonly ForbiddenStep[] {
   const found: ForbiddenStep[] = [];
   const isChosen = (event: TraceEvent): boolean =>
     event === symptom || (event.n <= CHECKED_EVENTS && !found.some(spoilsState));
   try {
-    const check = watchSteps(specification, run, { labs, isChosen });
+    const check = watchSteps(specification, run, { ...options, isChosen });
     for (const event of run.events) {
       if (event.n > (symptom?.n ?? CHECKED_EVENTS)) break;
       alive?.();

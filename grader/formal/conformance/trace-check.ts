@@ -86,16 +86,17 @@ export type StepWatch = (event: TraceEvent) => CheckedStep | null;
 /**
  * Starts checking a run. Call the returned function with every event, in order.
  *
- * @param options - `labs` are those to which the run may belong. Steps for which `isChosen` is false are not checked.
+ * @param options - Steps for which `isChosen` is false are not checked.
  */
 export function watchSteps(
   spec: Specification,
   recorded: RecordedRun,
-  { labs, isChosen }: { readonly labs: readonly Lab[]; isChosen?(event: TraceEvent): boolean },
+  options: TraceCheckOptions & { isChosen?(event: TraceEvent): boolean },
 ): StepWatch {
+  const { labs, isChosen } = options;
   const reader = new RunReader(recorded);
   // The disks do not matter in a lab without crashes. They do in a run that belongs to no lab.
-  const lab = labs.find(({ id }) => recorded.run.scenario.startsWith(`${id}.`));
+  const lab = options.lab ?? labs.find(({ id }) => recorded.run.scenario.startsWith(`${id}.`));
   const checksDisks = lab === undefined || hasFeature(lab, 'crashes');
   let sawHugeSnapshot = false;
   return (event) => {
@@ -119,6 +120,8 @@ export function watchSteps(
 export interface TraceCheckOptions {
   /** The labs to which the run may belong. */
   readonly labs: readonly Lab[];
+  /** The lab of the run. By default, it is the one of the run's scenario. */
+  readonly lab?: Lab | undefined;
   /** Called before each event, for a watchdog. */
   readonly alive?: (() => void) | undefined;
 }
@@ -127,9 +130,9 @@ export interface TraceCheckOptions {
 export function checkTrace(
   spec: Specification,
   recorded: RecordedRun,
-  { labs, alive }: TraceCheckOptions,
+  { alive, ...options }: TraceCheckOptions,
 ): TraceFindings {
-  const check = watchSteps(spec, recorded, { labs });
+  const check = watchSteps(spec, recorded, options);
   const actions = new Map<string, number>();
   const beyond = new Map<string, BeyondCount>();
   let steps = 0;

@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import { render } from 'preact';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
 import type { TraceLine } from '../../trace/lines.ts';
+import type { FailureLocator } from '../../viewer/playground/faulty-code.tsx';
 import {
   Playground,
   type PlaygroundView,
@@ -36,7 +37,11 @@ const SHARED_PROPS = { beside: signal(null), loadStories, save: null };
 function showPlayground(bundle: Bundle): void {
   playground.load(bundle);
   const title = 'Your Raft, step by step';
-  render(<Playground title={title} playground={playground} {...SHARED_PROPS} />, app);
+  const locate: FailureLocator = async (run) => {
+    const { locateFailure } = await import('../engine/locate-failure.ts');
+    return locateFailure(run, bundle);
+  };
+  render(<Playground {...{ title, playground, locate }} {...SHARED_PROPS} />, app);
 }
 
 async function showStory(title: string): Promise<void> {

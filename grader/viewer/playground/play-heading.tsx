@@ -1,4 +1,5 @@
 /** The words above the playground: a broken rule, or else the state of the cluster and something to try. */
+import type { ComponentChildren } from 'preact';
 import { isExtended } from '../../trace/administrator.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import { Cited } from '../paper.tsx';
@@ -11,10 +12,13 @@ import type { PlaygroundState } from './playground-state.ts';
 export function PlayHeading({
   title,
   playground,
+  faultyCode,
 }: {
   /** `null` if the page has a heading of its own. */
   readonly title: string | null;
   readonly playground: PlaygroundState;
+  /** Stands below the words of a failure. */
+  readonly faultyCode?: ComponentChildren;
 }) {
   const problem = playground.problem.value;
   const failure = playground.failure.value;
@@ -46,6 +50,7 @@ export function PlayHeading({
             </small>
           </p>
         )}
+        {faultyCode}
       </>
     );
   }

@@ -24,13 +24,15 @@ interface PlayViewProps {
   readonly items?: ComponentChildren;
   /** Stands below the buttons. */
   readonly notices?: ComponentChildren;
+  /** Names the user's lines behind a failure. */
+  readonly faultyCode?: ComponentChildren;
   /** True for a part of another page: no heading, no landmarks, and three buttons. */
   readonly compact?: boolean;
 }
 
 /** Fills its parent. */
 export function PlayView(props: PlayViewProps) {
-  const { title, playground, beside, items, notices, compact = false } = props;
+  const { title, playground, beside, items, notices, faultyCode, compact = false } = props;
   const view = playground.pictureKind;
   const help = useRef<HTMLDialogElement>(null);
   const showHelp = (): void => help.current?.showModal();
@@ -53,7 +55,7 @@ export function PlayView(props: PlayViewProps) {
     <div class={compact ? 'play-view compact' : 'play-view'}>
       <Top class={isFine ? 'play-top fine' : 'play-top'}>
         <div class="play-words">
-          <PlayHeading title={compact ? null : title} playground={playground} />
+          <PlayHeading title={compact ? null : title} {...{ playground, faultyCode }} />
         </div>
         <div class="play-buttons">
           <TimeButton playground={playground} />

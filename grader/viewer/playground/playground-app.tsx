@@ -12,6 +12,7 @@ import type { AnyStory } from '../stories/record.ts';
 import { StoryList } from '../stories/story-list.tsx';
 import { Tour } from '../stories/tour.ts';
 import { TourView } from '../stories/tour-view.tsx';
+import { type FailureLocator, FaultyCode } from './faulty-code.tsx';
 import { PlayView } from './play-view.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import { RunSharing } from './run-sharing.ts';
@@ -53,6 +54,8 @@ export interface PlaygroundProps {
   readonly openLab?: () => void;
   /** Further buttons at the end of a primer. */
   readonly exits?: readonly RingAction[];
+  /** Absent if the Raft is not the user's own. */
+  readonly locate?: FailureLocator;
   /** Saves a schedule as a test, and returns what happened. */
   readonly save: ((schedule: TimedSchedule) => Promise<string>) | null;
 }
@@ -165,6 +168,7 @@ function ClusterScreen({
   warning,
   sharing,
   save,
+  locate,
   onStories,
 }: ClusterScreenProps) {
   const dialog = useRef<HTMLDialogElement>(null);
@@ -192,9 +196,10 @@ function ClusterScreen({
       <SharingNotices playground={playground} sharing={sharing} />
     </>
   );
+  const faultyCode = locate && <FaultyCode playground={playground} locate={locate} />;
   return (
     <>
-      <PlayView {...{ title, playground, items, notices }} beside={beside.value} />
+      <PlayView {...{ title, playground, items, notices, faultyCode }} beside={beside.value} />
       <OpenDialog sharing={sharing} dialog={dialog} />
     </>
   );

@@ -82,7 +82,7 @@ export class PlaygroundState {
     const moment = moments.at(-1);
     const failure = this.failure.value;
     if (failure === null || moment === undefined) return null;
-    const n = failure.since;
+    const n = failure.earlierStep;
     return { moment, since: n === null ? null : (moments[n - 1] ?? null), text: failure.text };
   });
   /** The reason why the code cannot run. */

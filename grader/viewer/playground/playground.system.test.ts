@@ -8,8 +8,10 @@ import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
 import { readSchedule } from '../../run/search/file.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import {
   brokenRulesInLightAndDark,
+  isInView,
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
@@ -120,7 +122,18 @@ withBrowser('the playground', () => {
       await page.getByRole('heading', { name: /^✗ s\d, leader of term \d, committed/ }).waitFor();
       await page.getByRole('button', { name: 'Let time run', disabled: true }).waitFor();
       await page.getByRole('img', { name: /^The run as a picture/ }).waitFor();
+    });
+
+    it('names and quotes the faulty line, until the code is fixed', async () => {
+      const file = join(folder, 'commit.ts');
+      const code = readFileSync(join(ROOT, 'reference/commit.ts'), 'utf8');
+      const line = code.split('\n').findIndex((text) => text.includes('&& ownTerm ?')) + 1;
+      const faultyCode = page.locator('.faulty-code[aria-busy=false]');
+      expect(await faultyCode.innerText()).toMatch(new RegExp(`^Look at commit\\.ts:${line}\\b`));
+      expect(await isInView(faultyCode.locator('pre', { hasText: `${line} │` }))).toBe(true);
+      expect(await brokenRulesInLightAndDark(page)).toEqual([]);
       writeFileSync(file, code);
+      await faultyCode.waitFor({ state: 'detached' });
       await page.getByRole('heading', { name: 'Your Raft, step by step' }).waitFor();
     });
 

@@ -1,8 +1,10 @@
 /** The page of `raft-lab play`: the playground with the user's own Raft. */
 import { signal } from '@preact/signals';
 import { render } from 'preact';
+import type { CodeReport } from '../../run/report/failure-text.ts';
 import { type TimedSchedule, withoutTimes } from '../../run/timed-schedule.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
+import { type Recorded, traceText } from '../../trace/file.ts';
 import { readAddress } from '../address.ts';
 import type { AnyStory } from '../stories/record.ts';
 import { Playground } from './playground-app.tsx';
@@ -13,6 +15,7 @@ import { newPlayground } from './worker-runner.ts';
 type CodeVersion = { readonly bundle: CompiledCode } | { readonly problem: string };
 
 const WORKER = '/worker.js';
+const NO_SERVER = '`raft-lab play` does not answer. Start it again.';
 const playground = newPlayground(WORKER);
 /** Another Raft that gets the same steps. */
 const beside = signal<PlaygroundState | null>(null);
@@ -31,13 +34,22 @@ async function save(played: TimedSchedule): Promise<string> {
   return response.text();
 }
 
+/** Asks the server, which has the diagnosis, for the lines behind a failure. */
+async function locate(run: Recorded): Promise<CodeReport> {
+  const response = await fetch('/locate', { method: 'POST', body: traceText(run) }).catch(() => {
+    throw new Error(NO_SERVER);
+  });
+  if (!response.ok) throw new Error(await response.text());
+  return response.json();
+}
+
 /** Fetches a built Raft. `Missing` is the type of the server's answer if it has none; `never` if it always has one. */
 async function codeAt<Missing>(path: string): Promise<Missing | CodeVersion> {
   try {
     const response = await fetch(path);
     return response.ok ? await response.json() : { problem: await response.text() };
   } catch {
-    return { problem: '`raft-lab play` does not answer. Start it again.' };
+    return { problem: NO_SERVER };
   }
 }
 
@@ -91,6 +103,7 @@ render(
     run={run}
     loadStories={loadStories}
     save={save}
+    locate={locate}
   />,
   document.getElementById('app') as HTMLElement,
 );

@@ -1,13 +1,12 @@
 /** The messages between the playground and the worker that runs the servers. */
 
-import type { Rule } from '../../checkers/property.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import type { Feature } from '../../run/lab.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import type { TimedSchedule, TimedStep } from '../../run/timed-schedule.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { RunEnding, TraceEvent } from '../../trace/event.ts';
 
 /** The most steps of a run that the playground opens. Time stops before that, so each download opens again. */
 export const RUN_STEPS_MAX = 50_000;
@@ -73,10 +72,8 @@ export interface PlayedSteps {
 }
 
 /** A broken rule, or an error in a handler. */
-export interface PlayFailure {
+export interface PlayFailure extends RunEnding {
   readonly verdict: Verdict;
-  readonly rule: Rule | null;
-  readonly text: string;
-  /** The number of the earlier event that contradicts the last one. */
-  readonly since: number | null;
+  /** The number of the earlier event that the picture links to the last one, see `earlierStepOf`. */
+  readonly earlierStep: number | null;
 }
