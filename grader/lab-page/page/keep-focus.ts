@@ -1,17 +1,25 @@
-/** Keeps a keyboard's place if a button disappears when it is pressed, as "Dismiss" does. */
+/** Keeps a keyboard's place if the focused control is removed, hidden or disabled, as "Dismiss" is after a click. */
 
-/** Gives the focus to the pane of such a button, so that the Tab key goes on from there. */
+/** Gives the focus to the pane of such a control, so that the Tab key goes on from there. */
 export function keepFocusIn(app: HTMLElement): void {
-  const onClick = ({ target }: MouseEvent): void => {
-    const button = target instanceof Element ? target.closest('button') : null;
-    const pane = button?.closest<HTMLElement>('main > section, main');
-    if (!button || !pane) return;
-    // The page has drawn the result of the click by the next frame.
-    requestAnimationFrame(() => {
-      if (button.isConnected || document.activeElement !== document.body) return;
-      pane.tabIndex = -1;
-      pane.focus({ preventScroll: true });
-    });
+  let control: HTMLElement | null = null;
+  let ownPane: HTMLElement | null = null;
+  app.addEventListener('focusin', ({ target }) => {
+    control = target instanceof HTMLElement ? target : null;
+    ownPane = control?.closest('main > section, main') ?? null;
+  });
+  const rescueFocus = (): void => {
+    if (control === null || ownPane === null) return;
+    const isUsable = control.checkVisibility() && !control.matches(':disabled');
+    const hasMovedOn =
+      document.activeElement !== control && document.activeElement !== document.body;
+    if (isUsable || hasMovedOn) return;
+    // A narrow screen may now show another pane.
+    const panes = [ownPane, ...app.querySelectorAll<HTMLElement>('main > section')];
+    const pane = panes.find((one) => one.checkVisibility());
+    pane?.setAttribute('tabindex', '-1');
+    pane?.focus({ preventScroll: true });
   };
-  app.addEventListener('click', onClick, { capture: true });
+  const changes = { subtree: true, childList: true, attributeFilter: ['disabled', 'data-pane'] };
+  new MutationObserver(rescueFocus).observe(app, changes);
 }

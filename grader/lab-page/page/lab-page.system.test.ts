@@ -1,5 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Browser, Page } from '../../../.ci/tools/playwright.ts';
+import { kitText } from '../../publish/handout/kit-files.ts';
 import { webHandouts } from '../../publish/site/lab-handouts.ts';
 import {
   brokenRules,
@@ -252,6 +253,15 @@ withBrowser('the editor and the reports of the lab page', () => {
       await cursorAt('export function updateTerm');
     });
 
+    it('names the line behind a broken rule in the playground', async () => {
+      await button('Playground').click();
+      await framed().getByRole('button', { name: /^s1:/ }).click();
+      await framed().getByRole('menuitem', { name: 'Time out' }).click();
+      const faultyCode = await framed().locator('.faulty-code[aria-busy=false]').innerText();
+      expect(faultyCode).toMatch(/Look at raft\.ts:9\b.*9 │ return \{ state: /s);
+      await closeFrame();
+    });
+
     it('removes a file, and brings it back', async () => {
       await tab('stubs.ts').click();
       await button('Files').click();
@@ -302,6 +312,11 @@ withBrowser('the editor and the reports of the lab page', () => {
       await page.locator('.cm-content').pressSequentially(' ');
       await button('Save a copy').press('Enter');
       await expect.poll(() => page.locator(':focus').ariaSnapshot()).toContain('region "Code"');
+      // This button hides its own pane.
+      await button('Guide').click();
+      await tab('Scenarios').click();
+      await page.locator('[data-scenario="2A.1"] button').press('Enter');
+      await page.locator('section.result:focus').waitFor();
     });
 
     it('opens the last lab if the address names none', async () => {
@@ -310,6 +325,24 @@ withBrowser('the editor and the reports of the lab page', () => {
       await page.goto(page.url().replace(/#.*/, ''));
       await page.waitForURL(/#2B$/);
       expect(await page.getByRole('combobox', { name: 'Lab' }).inputValue()).toBe('2B');
+    });
+
+    it('takes back the pass of an example when its text is reset', async () => {
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await page.getByRole('combobox', { name: 'Lab' }).selectOption('2S');
+      const toy = await kitText('labs/2S/Toy.tla');
+      await typeFile(
+        page,
+        'Toy.tla',
+        toy.replace('= "checkout"\n', '= "checkout" /\\ SeatIsFree\n'),
+      );
+      await page.keyboard.press('Control+Enter');
+      const pass = result().getByRole('heading', { name: 'All properties hold' });
+      await pass.waitFor();
+      await button('Reset…').click();
+      await button('Reset').click();
+      await result().getByText('Your text has changed.').waitFor();
+      expect(await pass.count()).toBe(0);
     });
   });
 });
