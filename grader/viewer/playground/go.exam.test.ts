@@ -59,6 +59,7 @@ describeSlow('the playground in Go', () => {
       expect(await page.locator('header pre').textContent()).toContain('s.currentTerm++');
       save('panic("é")');
       await heading(/panics \(election.go:\d+\): é$/);
+      await page.locator('.faulty-code pre', { hasText: 'panic("é")' }).waitFor();
       save('for s.CurrentTerm > 0 {}');
       await heading(/never returns \(election.go:\d+/);
       save('');
