@@ -16,6 +16,7 @@ import { load } from '../sandbox/load/load.ts';
 import { temporaryFolder } from '../sandbox/process/cleanup.ts';
 import { traceText } from '../trace/file.ts';
 import { doQuietly } from './local/do-quietly.ts';
+import { raftJobs } from './raft-jobs.ts';
 import { raftRuns } from './raft-runs.ts';
 
 const folder = temporaryFolder();
@@ -29,15 +30,17 @@ async function votingIf(condition: string): Promise<Subject> {
   return load(await bundle(folder, { edits, isQuoted: true }));
 }
 
-/** Lets s3 vote for two candidates with the code `played`, and looks for the lines in the code `located`. */
+const type = 'RequestVoteRequest';
+/** Asks s3 to vote for two candidates. */
+const schedule = scheduleWith(
+  { does: 'electionTimeout', server: 's1' },
+  { does: 'electionTimeout', server: 's2' },
+  { does: 'deliver', message: { sentIn: 1, type, from: 's1', to: 's3' } },
+  { does: 'deliver', message: { sentIn: 2, type, from: 's2', to: 's3' } },
+);
+
+/** Plays the schedule with the code `played`, and looks for the lines in the code `located`. */
 async function locateSecondVote(played: Subject, located: Subject): Promise<JobReport> {
-  const type = 'RequestVoteRequest';
-  const schedule = scheduleWith(
-    { does: 'electionTimeout', server: 's1' },
-    { does: 'electionTimeout', server: 's2' },
-    { does: 'deliver', message: { sentIn: 1, type, from: 's1', to: 's3' } },
-    { does: 'deliver', message: { sentIn: 2, type, from: 's2', to: 's3' } },
-  );
   const { events, ended } = playSchedule(schedule, {
     subject: played,
     properties: safetyProperties,
@@ -58,4 +61,13 @@ it('names the lines of a second vote, and demands no disk before lab 2C', async 
 it('names no line of code that does not repeat the run', async () => {
   const report = await locateSecondVote(await votingIf('m.term > 0'), await votingIf(FREE_VOTE));
   expect(JSON.stringify(report)).not.toMatch(/\.ts:\d/);
+});
+
+it('demands no disk in a saved run of lab 2A either', async () => {
+  const specification = compiledOnce(await specSource());
+  const doJob = raftJobs(await votingIf('m.term > 0'), { labs, specification });
+  const job = { kind: 'schedule', scenario: 'saved', seed: 1, lab: '2A', schedule } as const;
+  expect(doQuietly(doJob, job)).toMatchObject({
+    code: [expect.stringMatching(/^Look at election\.ts:\d+/)],
+  });
 });

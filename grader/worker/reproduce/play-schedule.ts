@@ -26,7 +26,7 @@ export function scheduleJob(
   const { properties, sampledRule } = searchRules(lab, specification);
   // The second play leaves out the liveness check (`healing`), which is too long to compare with the specification.
   const { healing: _, ...schedule } = job.schedule;
-  const options = { specification, labs, alive };
+  const options = { specification, labs, lab, alive };
   return (
     playAndDescribe(job, { subject, calling, properties }, options) ??
     playAndDescribe(
