@@ -128,7 +128,22 @@ describe('code that is not written yet', () => {
   it('explains the lost points of private scenarios', () => {
     const results = withScenarios((all) => all.map(asPrivate));
     expect(lossesFor(results).join()).toContain('private scenarios need code that is not written');
-    expect(lossesFor(hidden(results)).join()).toContain('the tests need code that is not written');
+  });
+
+  it.each([
+    ['only private scenarios reach', asPrivate],
+    ['only some seeds reach', (one: ScenarioGrade) => ({ ...one, passed: 1, seeds: 2 })],
+  ])('sends no student to look for a stub that %s', (_, change) => {
+    const results = hidden(withScenarios((all) => all.map(change)));
+    expect(lossesFor(results).join()).toContain('hidden tests');
+    expect(lossesFor(results).join()).not.toContain('not written');
+  });
+
+  it('does not explain a scenario in which another seed breaks a rule', () => {
+    const [violation = null] = scenarios.flatMap((one) => one.violation ?? []);
+    expect(violation).not.toBeNull();
+    const results = withScenarios((all) => all.map((one) => ({ ...one, violation })));
+    expect(lossesFor(hidden(results)).join()).not.toContain('not written');
   });
 
   it.each([false, true])('does not explain another failure; private: %s', (isPrivate) => {

@@ -99,9 +99,16 @@ function summarize(all: readonly ShownScenarioGrade[]): NonNullable<ShownScenari
  */
 function failOnlyByStubs(failed: readonly ShownScenarioGrade[]): boolean {
   const judged = failed.filter(({ verdict }) => verdict !== 'not judged');
-  return (
-    judged.length > 0 &&
-    judged.every(({ verdict, summary }) => summary?.isUnwritten ?? verdict === 'not written yet')
+  // The verdict is that of the first failed seed. Another seed can have broken a rule before it reached the stub.
+  const isStub = ({ verdict, violation, summary }: ShownScenarioGrade): boolean =>
+    summary?.isUnwritten ?? (verdict === 'not written yet' && violation === null);
+  return judged.length > 0 && judged.every(isStub);
+}
+
+/** True if a student's own run of the lab reaches a stub, because a public scenario does so without passing any seed. */
+function hasPublicStub(scenarios: readonly ScenarioGrade[]): boolean {
+  return scenarios.some(
+    ({ verdict, passed, isPrivate }) => verdict === 'not written yet' && passed === 0 && !isPrivate,
   );
 }
 
@@ -156,11 +163,12 @@ function asOneScenario(lab: LabGrade): LabGrade {
   // A failure that costs points comes before one that is excused.
   const worst = judged.find((one) => !keepsPoints(one)) ?? judged[0];
   const failedVerdict = worst?.verdict ?? 'no progress';
-  const summary = summarize(scenarios);
+  const { isUnwritten, ...facts } = summarize(scenarios);
+  const isPlainlyUnwritten = isUnwritten && hasPublicStub(scenarios);
   const whole: ShownScenarioGrade = {
     ...NO_DETAILS,
     id,
-    name: summary.isUnwritten ? 'all-tests' : 'hidden-tests',
+    name: isPlainlyUnwritten ? 'all-tests' : 'hidden-tests',
     title: `All tests of lab ${id}, with hidden seeds`,
     points,
     earned: earnedBy(scenarios),
@@ -168,7 +176,7 @@ function asOneScenario(lab: LabGrade): LabGrade {
     passed: sum(({ passed }) => passed),
     verdict: failed.length === 0 ? 'passed' : (unloaded?.verdict ?? failedVerdict),
     failure: revealableFailure(id, scenarios, unloaded),
-    summary,
+    summary: { ...facts, ...(isPlainlyUnwritten && { isUnwritten }) },
   };
   return { ...lab, cap: cap === null ? null : { ...cap, scenario: id }, scenarios: [whole] };
 }
