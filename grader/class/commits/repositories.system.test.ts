@@ -15,6 +15,8 @@ import { buildPrograms } from '../../grade/build.ts';
 import { parseCourse } from '../../grade/course/read.ts';
 import { ResultsDirectory } from '../directory.ts';
 import { type ClassGrading, gradeClass, outcomeIfUnchanged } from '../grade-class.ts';
+import { accountsFor } from '../gradebook/accounts.test-helper.ts';
+import { isEmptyClone } from '../intake/repositories/clones.ts';
 import { gradingOf, newFolder } from '../samples.test-helper.ts';
 import { type CommitFiles, git, RAFTS, writeRepository } from './repository.test-helper.ts';
 
@@ -241,5 +243,33 @@ describe('repositories without work', () => {
     emptyRepository(second, 'ada');
     const { earlier } = await grade(before);
     expect(await grade(second, { earlier })).toMatchObject({ unreadable: 1 });
+  });
+
+  it('are in doubt if a partner has work, and otherwise get 0', async () => {
+    const groups = { ada: 'red', bob: 'red', cy: 'red', dee: 'blue', eli: 'blue' };
+    const list = Object.entries(groups).map(([login, group]) => ({ login, group }));
+    const all = newFolder();
+    repository(all, 'ada', [IN_TIME, RAFTS.idle]);
+    for (const id of ['bob', 'dee']) emptyRepository(all, id);
+    for (const id of ['cy', 'eli']) repository(all, id);
+    const { from } = await grade(all, { list });
+    const accounts = accountsFor([await from.readAll()], {});
+    const doubt = { cause: expect.stringContaining("a partner's"), detail: 'ada' };
+    expect(Object.fromEntries(accounts.map(({ id, labs }) => [id, labs[0]?.points]))).toMatchObject(
+      { ada: expect.any(Number), bob: doubt, cy: doubt, dee: 0, eli: 0 },
+    );
+  });
+
+  it('prove nothing if the clone can lack the work', () => {
+    const folder = newFolder();
+    git(folder, 'init --quiet --bare --initial-branch=main origin');
+    const cloned = (name: string, options = ''): string => {
+      git(folder, [...`clone --quiet ${options}`.trim().split(' '), 'origin', name]);
+      return join(folder, name);
+    };
+    const path = cloned('whole');
+    expect(isEmptyClone({ path, tags: [] })).toBe(true);
+    expect(isEmptyClone({ path, tags: ['submit/1'] })).toBe(false);
+    expect(isEmptyClone({ path: cloned('part', '--no-local --depth=1'), tags: [] })).toBe(false);
   });
 });

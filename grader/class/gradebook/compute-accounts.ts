@@ -39,6 +39,7 @@ import {
 } from './late/platform-due.ts';
 import { doubtAboutNewer } from './late/upload-time.ts';
 import { withJoiners } from './names.ts';
+import { type PartnerCheck, partnerCheck } from './partner-doubts.ts';
 import { type Scoring, storedLab } from './stored-lab.ts';
 import { isMissing, type Student, type StudentWork, studentsOf, uploadOf } from './students.ts';
 import type { WantedColumn } from './targets.ts';
@@ -113,6 +114,7 @@ export function computeAccounts(
     rowsOf,
     classDates: new Map(lists.map((list) => [list.stored.hash, classDateIn(list, dates)])),
     checkAbsence: absenceCheck(students, gradings),
+    checkPartners: partnerCheck(gradings),
     extraCredit: extraCreditOf(course),
     possible: new Map(ids.map((id) => [id, possiblePoints(id, students, book)])),
   };
@@ -171,6 +173,7 @@ interface TermContext {
   /** See `otherClassDate`. The keys are the hashes of the lists. */
   readonly classDates: ReadonlyMap<string, ClassDueDate | null>;
   readonly checkAbsence: AbsenceCheck;
+  readonly checkPartners: PartnerCheck;
   readonly extraCredit: readonly string[];
   /** The points for a full score in each lab, for the students without results. */
   readonly possible: ReadonlyMap<string, number>;
@@ -276,7 +279,8 @@ function beginLab(
         });
   const isExtraCredit = term.extraCredit.includes(id);
   // Extra credit that may still come holds back no grade. A later import adds it.
-  const doubt = doubts.find(Boolean) ?? (isExtraCredit && early === STILL_OPEN ? null : early);
+  const aboutTime = isExtraCredit && early === STILL_OPEN ? null : early;
+  const doubt = doubts.find(Boolean) ?? (work && term.checkPartners(work)) ?? aboutTime;
   return {
     ...{ id, possible, steps, points: doubt ?? points, work, grade, isExtraCredit },
     ...{ days: 0, percent: 100, penalty: 0 },

@@ -309,7 +309,7 @@ function withStoredAttempts(
   const { clone, attempts } = repository;
   const isEmpty =
     clone !== undefined &&
-    isEmptyClone(clone.path) &&
+    isEmptyClone(clone) &&
     storedAttempts.every(({ isEmptyRepository }) => isEmptyRepository);
   const asEmpty = (attempt: Attempt): Attempt => ({ ...attempt, isEmptyRepository: true });
   return { ...repository, storedAttempts, attempts: isEmpty ? attempts.map(asEmpty) : attempts };

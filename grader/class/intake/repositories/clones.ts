@@ -1,11 +1,22 @@
 /** Recognizes the repositories in a class, and reads the logins in their names. */
-import { type Dirent, existsSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
+import {
+  type Dirent,
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { isIgnored } from '../../../sandbox/compile/import-rules.ts';
 import { isSystemFile } from '../../../sandbox/files/system-files.ts';
 import type { Person } from '../../formats/person.ts';
 import type { Part } from '../attempts.ts';
 import type { ClassEntry } from '../class-entries.ts';
+import type { Clone } from '../submissions.ts';
+
+/** The maximum size of a clone's `config` that is read, in bytes. Git writes a few lines. */
+const CONFIG_MAX = 100_000;
 
 /** Returns the folder of an upload that is a repository on the disk; `null` for any other. */
 export function clonePathOf([part, other]: readonly Part[]): string | null {
@@ -16,17 +27,29 @@ export function clonePathOf([part, other]: readonly Part[]): string | null {
 }
 
 /** True for the clone of a repository to which nobody has pushed: it has no file, and no commit on any branch. */
-export function isEmptyClone(path: string): boolean {
+export function isEmptyClone({ path, tags }: Clone): boolean {
+  // Classroom 50 has recorded a submission, so the clone has lost it.
+  if (tags.length > 0) return false;
   const objects = join(path, '.git', 'objects');
   const isEmptyFolder = (entry: Dirent): boolean =>
     entry.isDirectory() && readdirSync(join(objects, entry.name)).length === 0;
   try {
     const hasFiles = readdirSync(path).some((name) => name !== '.git' && !isSystemFile(name));
-    return !hasFiles && readdirSync(objects, { withFileTypes: true }).every(isEmptyFolder);
+    const hasObjects = !readdirSync(objects, { withFileTypes: true }).every(isEmptyFolder);
+    return !hasFiles && !hasObjects && hasAllBranches(path);
   } catch {
     // The grading reports a clone that is damaged or denied.
     return false;
   }
+}
+
+/** False for a clone with `--depth` or `--single-branch`, which is empty if only another branch than the default one exists. */
+function hasAllBranches(path: string): boolean {
+  const file = join(path, '.git', 'config');
+  const stats = lstatSync(file);
+  if (!stats.isFile() || stats.size > CONFIG_MAX) return false;
+  const config = readFileSync(file, 'utf8');
+  return !config.includes('[remote ') || config.includes('refs/heads/*:');
 }
 
 /** Returns the folders that have a `.git`, on the disk or in an archive. */
