@@ -26,7 +26,13 @@ import { GRADESCOPE_METADATA, type GradescopeSubmission, readGradescope } from '
 import type { HandedInFile } from './handed-in.ts';
 import type { FileOwner } from './owner-list.ts';
 import { ownersOfRepositories, readScores, SCORES_FILE } from './repositories/classroom50.ts';
-import { clonePathOf, commonStart, loginsOf, repositoriesIn } from './repositories/clones.ts';
+import {
+  type Clone,
+  clonePathOf,
+  commonStart,
+  loginsOf,
+  repositoriesIn,
+} from './repositories/clones.ts';
 
 export interface ClassSubmission {
   /** The name of the submission in all results. */
@@ -60,13 +66,6 @@ export interface ClassSubmission {
   readonly clone?: Clone;
   /** For a clone, the attempts of the earlier grading, with their stored code. Absent if that left it ungraded. */
   readonly storedAttempts?: readonly Attempt[];
-}
-
-export interface Clone {
-  /** The real path of the folder that has `.git`. */
-  readonly path: string;
-  /** The tags of the commits that Classroom 50 has recorded as submissions. */
-  readonly tags: readonly string[];
 }
 
 export interface Attempt extends UploadTime {

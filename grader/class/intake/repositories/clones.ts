@@ -13,7 +13,13 @@ import { isSystemFile } from '../../../sandbox/files/system-files.ts';
 import type { Person } from '../../formats/person.ts';
 import type { Part } from '../attempts.ts';
 import type { ClassEntry } from '../class-entries.ts';
-import type { Clone } from '../submissions.ts';
+
+export interface Clone {
+  /** The real path of the folder that has `.git`. */
+  readonly path: string;
+  /** The tags of the commits that Classroom 50 has recorded as submissions. */
+  readonly tags: readonly string[];
+}
 
 /** The maximum size of a clone's `config` that is read, in bytes. Git writes a few lines. */
 const CONFIG_MAX = 100_000;
