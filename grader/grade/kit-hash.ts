@@ -6,10 +6,10 @@
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Plugin } from 'esbuild';
+import { cachedJson } from '../base/cached-json.ts';
 import { checkCompiler } from '../sandbox/compile/compiler.ts';
 import { checksumOf } from '../sandbox/files/contract.ts';
 import { listFolderSync } from '../sandbox/files/list-folder.ts';
@@ -119,23 +119,15 @@ function sha256(text: string): string {
  */
 export async function gradingCode(folder: string, build?: string): Promise<GradingCode> {
   const root = realpathSync.native(folder);
+  const bundle = (): Promise<BundledCode> => bundleGradingCode(root);
   const code =
-    build === undefined ? await bundleGradingCode(root) : await bundleWithCache(root, build);
+    build === undefined
+      ? await bundle()
+      : await cachedJson(join(build, 'grading-code.json'), bundle);
   return { ...code, skeleton: skeletonChecksums(join(root, 'skeleton')) };
 }
 
 type BundledCode = Omit<GradingCode, 'skeleton'>;
-
-async function bundleWithCache(root: string, build: string): Promise<BundledCode> {
-  const file = join(build, 'grading-code.json');
-  try {
-    return JSON.parse(await readFile(file, 'utf8'));
-  } catch {
-    const code = await bundleGradingCode(root);
-    await writeFile(file, JSON.stringify(code)).catch(() => {}); // The folder may be read-only.
-    return code;
-  }
-}
 
 async function bundleGradingCode(root: string): Promise<BundledCode> {
   await checkCompiler();

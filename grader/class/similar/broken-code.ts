@@ -17,7 +17,7 @@ async function runsOfDeclarations(
 ): Promise<readonly SyntaxRun[]> {
   const text = declarations.join('');
   const runs = await syntaxRuns(text);
-  if (runs.length > 0) return runs;
+  if (runs !== null) return runs;
   if (declarations.length === 1 || halvings === 0) return runsWithRepairedEnd(text);
   const middle = Math.floor(declarations.length / 2);
   const [first, second] = [declarations.slice(0, middle), declarations.slice(middle)];
@@ -32,6 +32,6 @@ async function runsOfDeclarations(
 
 /** Tries a text with one closing brace fewer, and with one more. */
 async function runsWithRepairedEnd(text: string): Promise<readonly SyntaxRun[]> {
-  const runs = await syntaxRuns(text.replace(/\}(?=[^}]*$)/, ''));
-  return runs.length > 0 ? runs : syntaxRuns(`${text}}`);
+  const shorter = text.replace(/\}(?=[^}]*$)/, '');
+  return (await syntaxRuns(shorter)) ?? (await syntaxRuns(`${text}}`)) ?? [];
 }

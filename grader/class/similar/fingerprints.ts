@@ -109,8 +109,8 @@ async function runsIn(
       throw error;
     });
     if (built === null) continue;
-    const runs = await syntaxRuns(built.script).catch(() => []);
-    if (runs.length === 0) return [];
+    const runs = await syntaxRuns(built.script).catch(() => null);
+    if (runs === null || runs.length === 0) return [];
     all.push(runs.map(({ hash }) => ({ hash, lines: [] })));
   }
   return all;

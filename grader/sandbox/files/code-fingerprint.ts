@@ -32,13 +32,14 @@ export interface SyntaxRun {
 }
 
 /**
- * Returns all runs of syntax nodes; none if the text is not JavaScript or TypeScript.
+ * Returns all runs of syntax nodes; `null` if the text is not JavaScript or TypeScript. Short code has no runs, and
+ * neither have types.
  *
  * @throws RangeError if the code is nested too deeply.
  */
-export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
+export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[] | null> {
   const result = await minified(text, { sourcemap: 'external' });
-  if (result === null) return [];
+  if (result === null) return null;
   const map = new SourceMap(JSON.parse(result.map));
   const nodes: string[] = [];
   const lines: number[] = [];
