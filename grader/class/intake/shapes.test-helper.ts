@@ -23,8 +23,11 @@ export function under(folder: string, files: Files): Files {
   return renamed(files, (path) => `${folder}/${path}`);
 }
 
+/** Stores an empty file without compression, like `zip` itself. */
 export function zip(files: Files): Uint8Array {
-  return zipSync(files, { level: 1 });
+  const levelOf = ({ length }: Uint8Array) => ({ level: length === 0 ? 0 : 1 }) as const;
+  const entries = Object.entries(files).map(([path, bytes]) => [path, [bytes, levelOf(bytes)]]);
+  return zipSync(Object.fromEntries(entries));
 }
 
 /** @param again - Files that are packed a second time. tar stores them as hard links. */
