@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { type Browser, chromium } from '../../.ci/tools/playwright.ts';
 import { UsageError } from '../cli/command-line.ts';
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
+/** The first is Chromium without a toolbar, which takes more time to load than most of the kit's pages. */
+const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
 
 /**
  * Returns the path of Chromium or Chrome, `undefined` if there is none. `RAFT_LAB_CHROMIUM` can name a different
@@ -18,11 +19,13 @@ export function findBrowser(): string | undefined {
   return undefined;
 }
 
-/** Starts Chromium without its own sandbox, which does not work in a container. */
-export async function openBrowser(): Promise<Browser> {
+/** Chromium's own sandbox does not work in a container. As on a desktop, each site gets its own process. */
+const FLAGS = ['--no-sandbox', '--site-per-process'];
+
+export async function openBrowser(...flags: readonly string[]): Promise<Browser> {
   const executablePath = findBrowser();
   if (executablePath === undefined) {
     throw new UsageError('Chromium is not installed. On Debian: apt-get install chromium');
   }
-  return chromium.launch({ executablePath, args: ['--no-sandbox'], timeout: 0 });
+  return chromium.launch({ executablePath, args: [...FLAGS, ...flags], timeout: 0 });
 }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
-import { type Browser, chromium } from '../../../.ci/tools/playwright.ts';
-import { findBrowser } from '../../testing/chromium.test-helper.ts';
+import type { Browser } from '../../../.ci/tools/playwright.ts';
+import { openBrowser } from '../../testing/chromium.test-helper.ts';
 import { type LabVisit, visitLab } from '../lab-page.test-helper.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { SITE } from '../site.test-helper.ts';
@@ -22,8 +22,7 @@ export async function visit(): Promise<LabVisit> {
 export function useBrowser(): void {
   beforeAll(async () => {
     // A small heap is full within a moment.
-    const args = ['--no-sandbox', '--js-flags=--max-old-space-size=256'];
-    browser = await chromium.launch({ executablePath: findBrowser() ?? '', args, timeout: 0 });
+    browser = await openBrowser('--js-flags=--max-old-space-size=256');
   });
   afterAll(() => browser.close());
 }
