@@ -15,7 +15,9 @@ const PARTS = numbers.split(',').map((number) => `${number}/${count}`);
 const SHARDS = PARTS.slice(1);
 
 const STUBS = [
-  ...['npm', 'node', 'java', 'bwrap', 'chromium', 'parallel', 'cvc5'].map((name) => `bin/${name}`),
+  ...['npm', 'node', 'java', 'bwrap', 'chromium-headless-shell', 'parallel', 'cvc5'].map(
+    (name) => `bin/${name}`,
+  ),
   ...['go', 'nodes', 'slurm', 'workflows'].map((name) => `.ci/${name}`),
   ...['raft-lab', 'tsc'].map((name) => `node_modules/.bin/${name}`),
 ];
