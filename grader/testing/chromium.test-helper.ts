@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { type Browser, chromium } from '../../.ci/tools/playwright.ts';
 import { UsageError } from '../cli/command-line.ts';
 
-/** The first is Chromium without a toolbar, which takes more time to load than most of the kit's pages. */
+/** The headless shell comes first. The full browser loads its toolbar for each page, which triples the time. */
 const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
 
 /**
