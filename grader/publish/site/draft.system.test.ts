@@ -84,10 +84,10 @@ describe('a served draft of the site', () => {
           const chapter = `${addressOf(server)}reference/election.html#${story}scene=2`;
           await page.goto('about:blank');
           await page.goto(chapter);
-          await page.waitForFunction('scrollY > 0 && scrollY < 2000');
+          await page.waitForFunction(() => scrollY > 0 && scrollY < 2000);
           await page.evaluate('scrollTo(0, 4000)');
           await page.reload();
-          await page.waitForFunction('scrollY > 3000');
+          await page.waitForFunction(() => scrollY > 3000);
 
           // Nothing has made this run yet, so the browser first gets a page that waits for it, also with a fragment.
           const first = await page.goto(`${addressOf(server)}runs/without/ForgetsItsVote.html#top`);
