@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type DateOrder, readTime } from '../times.ts';
 import { readTimeList } from './time-list.ts';
 
@@ -87,4 +87,35 @@ it('takes the column of the time of day by option', () => {
       readTimeList(bytes, 'list', { columns: new Map([['clock', clock]]) }).rows[0]?.submitted,
   );
   expect(times).toEqual(['2026-11-30 22:15', '2026-11-30']);
+});
+
+describe('a list in which nobody has handed in', () => {
+  const DATE = '4 December 2026 11:59 PM';
+  const HEADINGS = [
+    'Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)',
+    'Tunniste,Koko nimi,Tila,Arviointi,Enimmäisarvosana,Voi muuttaa,Muokattu (palautus),Muokattu (arviointi)',
+  ];
+  const rowsIn = (text: string) => readTimeList(Buffer.from(text), 'times.csv').rows;
+
+  it.each(HEADINGS)('keeps an extension, under %s', (head) => {
+    const row = `Participant 7,Ada Quill,No submission - Extension granted until: ${DATE},,20.00,Yes,-,-`;
+    expect(rowsIn(`${head}\n${row}`)).toMatchObject([{ submitted: null, dues: [DATE] }]);
+  });
+
+  it.each(HEADINGS)('takes no time or due date from the time of a grade, under %s', (head) => {
+    const row = `Participant 7,Ada Quill,No submission,0.00,20.00,Yes,-,${DATE}`;
+    expect(rowsIn(`${head}\n${row}`)).toMatchObject([{ submitted: null, dues: [] }]);
+  });
+
+  it('keeps a column of due dates', () => {
+    expect(rowsIn('login,submitted,due\nal,,2026-12-04')).toMatchObject([
+      { submitted: null, dues: ['2026-12-04'] },
+    ]);
+  });
+
+  it('is still asked about dates under an unknown heading', () => {
+    expect(() => rowsIn('login,submitted,due,Wakati\nal,,2026-12-04,2026-11-30')).toThrow(
+      'if it is in "Wakati", add --columns submitted=4',
+    );
+  });
 });
