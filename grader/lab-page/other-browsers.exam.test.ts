@@ -66,7 +66,10 @@ const MISTAKES = [
   ],
 ] as const;
 
-/** The description of a service's run has its hash only in the trace. */
+/**
+ * The description of a service's run has its hash only in the trace. The trace of a scenario in `tooLong` exceeds
+ * `TRACE_MAX`, so its runs are compared by their results and steps alone.
+ */
 const KINDS = [
   {
     lab: '2A',
@@ -74,6 +77,7 @@ const KINDS = [
     loader: loaderOf(load, raftRuns),
     program: LAB_FILES.reportWorker,
     traceUpTo: 0,
+    tooLong: [],
   },
   {
     lab: '3A',
@@ -81,12 +85,13 @@ const KINDS = [
     loader: loaderOf(loadService, serviceJobs),
     program: LAB_FILES.kvWorker,
     traceUpTo: 100_000,
+    tooLong: ['3A.13'],
   },
 ] as const;
 
 function hashIn(report: JobReport): string {
   if (report.kind !== 'described') return expect.fail();
-  return report.hash || readServiceTrace(report.trace ?? '').hash;
+  return report.hash || (report.trace === null ? '' : readServiceTrace(report.trace).hash);
 }
 
 /** Every fourth scenario of a lab. A search that finds nothing has no run to hash. */
@@ -238,6 +243,8 @@ describe.each(browsers)('$name', ({ name, open }) => {
     const inNode = jobs.map((job) => doQuietly(doJob, job));
     expect(await outputsOfWorker(tab, FILES, jobs, kind.program)).toEqual(inNode);
     const hashes = inNode.map(hashIn);
+    const unhashed = jobs.filter((_, at) => hashes[at] === '').map(({ scenario }) => scenario);
+    expect(unhashed).toEqual(kind.tooLong);
     expect(new Set(hashes).size).toBe(jobs.length);
   });
 
