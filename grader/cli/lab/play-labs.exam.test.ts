@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { mutants } from '../../mutants/mutants.ts';
 import { temporaryFolder } from '../../sandbox/process/cleanup.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
-import { outputOf, runOf } from './play-labs.test-helper.ts';
+import { closingLines, openingLines } from './plain-output.ts';
+import { roundOf, runOf } from './play-labs.test-helper.ts';
+
+const SCREENS = [
+  { columns: 100, rows: 48 },
+  { columns: 80, rows: 24 },
+];
 
 describe('a lab', () => {
   const some = mutants.filter((_, at) => at % 25 === 0);
@@ -10,14 +16,17 @@ describe('a lab', () => {
   it.each(shard(killed))('fits on a screen if the Raft %s fails it', async (id, lab) => {
     const run = await runOf(lab, id);
     // A search saves its finding in this folder.
-    const submission = { ...run.submission, folder: temporaryFolder() };
-    const lines = (await outputOf({ ...run, submission })).trim().split('\n');
-    expect(lines.at(-1)).toMatch(/scenarios passed\. .* points/);
-    const lastReport = Math.max(
-      0,
-      lines.findLastIndex((line) => /^Fix \S+ first: /.test(line)),
-    );
-    // Two lines of --watch can follow.
-    expect(lines.length - lastReport).toBeLessThanOrEqual(46);
+    const round = roundOf({ ...run, submission: { ...run.submission, folder: temporaryFolder() } });
+    await round.play();
+    const { results } = round;
+    for (const size of SCREENS) {
+      const output = { size, paint: (_: unknown, text: string) => text };
+      const lines = [...openingLines(results, output), ...closingLines(results, output)];
+      const text = lines.join('\n');
+      expect(text).toContain(`\n${results.next?.grade.id} `);
+      expect(text).toMatch(/\n\n.*scenarios passed\. .* points(.|\n.)*$/);
+      // The first line is empty, and the shell's prompt follows the last.
+      expect(lines.length, text).toBeLessThanOrEqual(size.rows);
+    }
   });
 });
