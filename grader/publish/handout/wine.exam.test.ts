@@ -60,11 +60,15 @@ async function madeOn(os: 'linux' | 'win32', tarball: string): Promise<Record<st
   );
 }
 
-/** Leaves out the version of Node.js, and unpacks traces, also those in pages: the header of gzip names the system. */
+/**
+ * Leaves out the version of Node.js, and the hash in `term.json`, which covers a file with that version. Unpacks
+ * traces, also those in pages: the header of gzip names the system.
+ */
 function comparable(path: string, bytes: Buffer): string {
   return String(path.endsWith('.gz') ? gunzipSync(bytes) : bytes)
     .replaceAll(/H4sI[\w+/=]+/g, (text) => String(gunzipSync(Buffer.from(text, 'base64'))))
-    .replaceAll(/\bv\d+\.\d+\.\d+/g, '<version>');
+    .replaceAll(/\bv\d+\.\d+\.\d+/g, '<version>')
+    .replace(/(?<="results":")\w{12}(?=")/, '<hash>');
 }
 
 async function compareWithLinux(): Promise<void> {
