@@ -5,6 +5,7 @@ import type { Person } from '../formats/person.ts';
 import { isOfUnknownGroup } from '../intake/partners.ts';
 import { shownName } from '../intake/unreadable.ts';
 import type { Contest } from '../record.ts';
+import type { UngradedSubmission } from '../ungraded.ts';
 import { listedFor } from '../uploads/uploads.ts';
 import { type Doubt, regradeCommand } from './doubt.ts';
 import { SHOWN_MAX } from './facts.ts';
@@ -87,11 +88,12 @@ export function absenceCheck(
     match === 'none' || match === 'partial' || hasUnknownMembers === true;
   const unclaimed = new Map(gradings.map((one) => [one, one.submissions.filter(isUnclaimed)]));
   // An upload that still waits for its grade can have unclear owners too.
-  const withUnclearWaiting = gradings.filter(({ ungraded }) =>
-    ungraded.some(
-      (one) => one.match === 'none' || one.match === 'partial' || isOfUnknownGroup(one),
-    ),
+  const ownerless = new Set(
+    students.filter(isOnlyAnId).flatMap(({ works }) => works.map((one) => one.submission)),
   );
+  const isUnclear = (one: UngradedSubmission): boolean =>
+    one.match === 'none' || one.match === 'partial' || isOfUnknownGroup(one) || ownerless.has(one);
+  const withUnclearWaiting = gradings.filter(({ ungraded }) => ungraded.some(isUnclear));
   return (student, grading, rows) => {
     const work = student.works.find((one) => one.grading === grading);
     const record = work && 'results' in work.submission ? work.submission : null;
@@ -124,6 +126,13 @@ export function absenceCheck(
       detail: ofNamesake.submission.id,
     };
   };
+}
+
+/** True if no grading has recorded more than the name of an ungraded upload, which can be that of any group. */
+function isOnlyAnId({ works }: Student): boolean {
+  return works.every(
+    ({ submission }) => !('results' in submission) && submission.people.length === 0,
+  );
 }
 
 /** True unless a platform's id, or the student's group, shows that an upload of unclear owners is not the student's. */

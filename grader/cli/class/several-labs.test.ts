@@ -133,3 +133,29 @@ it.each([
     expect(outcome.text.includes('Name the worksheet of lab 2B')).toBe(code === 2);
   },
 );
+
+describe('while an upload waits for its grade, and only its name is stored', () => {
+  /** Hal has no upload for lab 2B. No export is there to tell whose the waiting one is. */
+  function gradebook(waiting: string) {
+    const term = new Term();
+    const first = [eve, hal].map((one) => ({ id: one.login, people: [one] }));
+    const second = [
+      { id: 'hal', people: [hal], unreadable: NOTHING },
+      { id: waiting, isUngraded: true },
+    ];
+    return term.gradebook(
+      term.results('a', ['2A'], first, 1),
+      term.results('b', ['2B'], second, 1),
+    );
+  }
+
+  it('a student without an upload gets no 0, because it may be theirs', async () => {
+    expect((await gradebook('team-red')).text).toMatch(/is not complete.\n(.*\n)*.*hal.*, lab 2B/i);
+  });
+
+  it('that student gets 0 if another grading knows its owner', async () => {
+    const { text } = await gradebook('eve');
+    expect(text).toContain('1 grade waits');
+    expect(text).toMatch(/is not complete.\n.*eve.*, lab 2B/i);
+  });
+});
