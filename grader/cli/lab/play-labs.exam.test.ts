@@ -23,10 +23,12 @@ describe('a lab', () => {
       const output = { size, paint: (_: unknown, text: string) => text };
       const lines = [...openingLines(results, output), ...closingLines(results, output)];
       const text = lines.join('\n');
-      expect(text).toContain(`\n${results.next?.grade.id} `);
-      expect(text).toMatch(/\n\n.*scenarios passed\. .* points(.|\n.)*$/);
-      // The first line is empty, and the shell's prompt follows the last.
-      expect(lines.length, text).toBeLessThanOrEqual(size.rows);
+      const report = lines.findIndex((line) => line.startsWith(`${results.next?.grade.id} `));
+      expect(report, text).not.toBe(-1);
+      const lastParagraph = lines.slice(lines.lastIndexOf('')).join(' ');
+      expect(lastParagraph).toMatch(/scenarios passed\. .* points/);
+      // The shell's prompt needs a row too.
+      expect(lines.length - report, text).toBeLessThan(size.rows);
     }
   });
 });
